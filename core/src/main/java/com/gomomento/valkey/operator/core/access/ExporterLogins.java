@@ -165,7 +165,7 @@ public record ExporterLogins(
                     return needs.map(last -> last.next(login, its.certificate, now))
                             .orElse(new Needs(login, its.certificate, Instant.EPOCH));
                 })
-                .or(() -> needs.filter(_ -> !names.isEmpty()));
+                .or(() -> names.isEmpty() ? Optional.empty() : needs);
         return new ExporterLogins(next, nextEarlier, nextNeeds);
     }
 

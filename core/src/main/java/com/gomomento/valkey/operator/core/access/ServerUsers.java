@@ -60,7 +60,7 @@ public record ServerUsers(List<Account> accounts, Optional<SecretText> replicati
                 set,
                 disconnect,
                 List.copyOf(surplus.keySet()),
-                wanted.replication.filter(_ -> !wanted.replication.equals(replication)));
+                wanted.replication.equals(replication) ? Optional.empty() : wanted.replication);
     }
 
     /**

@@ -32,9 +32,11 @@ public final class RolloutOrder {
 
     /** Returns what is wrong with the label. */
     public static Optional<String> fault(ClusterDeclaration cluster) {
-        return Optional.ofNullable(cluster.requests().get(LABEL))
-                .filter(_ -> of(cluster) == Integer.MAX_VALUE)
-                .map(value -> "label " + LABEL + " is '" + value.substring(0, Math.min(SHOWN, value.length()))
-                        + "', allowed is 0 to 999999 or immediate; the cluster gets shared changes last");
+        String value = cluster.requests().get(LABEL);
+        if (value == null || of(cluster) != Integer.MAX_VALUE) {
+            return Optional.empty();
+        }
+        return Optional.of("label " + LABEL + " is '" + value.substring(0, Math.min(SHOWN, value.length()))
+                + "', allowed is 0 to 999999 or immediate; the cluster gets shared changes last");
     }
 }

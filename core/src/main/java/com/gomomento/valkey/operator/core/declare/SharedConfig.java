@@ -95,8 +95,10 @@ public record SharedConfig(
             Catalog catalog,
             BiFunction<ConfigChain, Catalog.Image, Optional<SortedMap<String, String>>> sources) {
         Problems problems = new Problems();
-        Optional<ConfigChain> found =
-                ConfigChain.follow(name, catalog, problems).filter(_ -> problems.isEmpty());
+        Optional<ConfigChain> found = ConfigChain.follow(name, catalog, problems);
+        if (!problems.isEmpty()) {
+            return Optional.empty();
+        }
         Optional<String> imageRef = found.flatMap(ConfigChain::imageRef).map(Sourced::value);
         if (imageRef.isEmpty()
                 || !(catalog.images().get(imageRef.get())
@@ -162,7 +164,7 @@ public record SharedConfig(
         for (String each : References.configs(cluster, today)) {
             Catalog.Config config = References.config(today, each).orElseThrow();
             // Bases are emptied, because this configuration includes their values.
-            Optional<SharedConfig> own = Optional.of(this).filter(_ -> each.equals(name));
+            Optional<SharedConfig> own = each.equals(name) ? Optional.of(this) : Optional.empty();
             configs.put(
                     each,
                     new Catalog.Usable<>(new Catalog.Config(

@@ -284,15 +284,16 @@ public final class SpecResolver {
 
     private Optional<Resources> resources(ConfigChain chain) {
         boolean cpuIsUsable = chain.cpu().map(cpu -> isCpu("resources", cpu)).orElse(true);
-        return chain.memory()
-                .map(memory -> memoryBytes("resources", memory))
-                .orElse(Optional.of(0L))
-                .filter(_ -> cpuIsUsable)
-                .map(bytes -> new Resources(
-                        chain.cpu().map(Sourced::value).orElse(Resources.NONE),
-                        chain.memory().map(Sourced::value).orElse(Resources.NONE),
-                        bytes))
-                .map(given -> chain.cpuLimit().equals(Optional.of(CpuLimit.NONE)) ? given.withoutCpuLimit() : given);
+        Optional<Long> bytes =
+                chain.memory().map(memory -> memoryBytes("resources", memory)).orElse(Optional.of(0L));
+        if (!cpuIsUsable || bytes.isEmpty()) {
+            return Optional.empty();
+        }
+        Resources given = new Resources(
+                chain.cpu().map(Sourced::value).orElse(Resources.NONE),
+                chain.memory().map(Sourced::value).orElse(Resources.NONE),
+                bytes.get());
+        return Optional.of(chain.cpuLimit().equals(Optional.of(CpuLimit.NONE)) ? given.withoutCpuLimit() : given);
     }
 
     private boolean isCpu(String field, Sourced<String> cpu) {

@@ -19,23 +19,27 @@ final class CacheEffect {
 
     /** Notes that shards are added. A step for memory is taken only without an objection, so it ends an earlier finding. */
     static Findings begin(Findings findings, List<ShardLoad> loads, boolean forMemory) {
-        return findings.withFullCacheShards(Optional.of(loads.size())
-                .filter(_ -> LoadHistory.work(loads).evicts() && used(loads) >= FULL)
-                .or(() -> findings.fullCacheShards().filter(_ -> !forMemory)));
+        if (LoadHistory.work(loads).evicts() && used(loads) >= FULL) {
+            return findings.withFullCacheShards(Optional.of(loads.size()));
+        }
+        return findings.withFullCacheShards(forMemory ? Optional.empty() : findings.fullCacheShards());
     }
 
     /** Says why memory adds no shard, as a clause. Empty if it may. */
     static Optional<String> objection(Findings findings, List<ShardLoad> loads, LoadHistory history) {
         return findings.fullCacheShards()
                 .filter(shards ->
-                        shards < loads.size() && LoadHistory.work(loads).evicts())
-                .filter(_ -> used(loads) >= FULL
-                        || history.size() < LoadHistory.FEW
-                        || history.trend(CacheEffect::used).after(HORIZON) >= FULL)
+                        shards < loads.size() && LoadHistory.work(loads).evicts() && mayFillUp(loads, history))
                 .map(shards -> "this cache was full before it grew from " + shards + " to " + loads.size()
                         + " shards, and fills up again;"
                         + " no shard is added while it does, because it makes room by evicting keys;"
                         + " remove targetMemoryPercent, and choose its size with minShards");
+    }
+
+    private static boolean mayFillUp(List<ShardLoad> loads, LoadHistory history) {
+        return used(loads) >= FULL
+                || history.size() < LoadHistory.FEW
+                || history.trend(CacheEffect::used).after(HORIZON) >= FULL;
     }
 
     private static double used(List<ShardLoad> loads) {

@@ -15,7 +15,7 @@ public final class Findings {
 
     private Findings(Optional<Reading> before, Optional<Reading> after, Optional<Integer> fullCacheShards) {
         this.before = before;
-        this.after = after.filter(_ -> before.isPresent());
+        this.after = before.isPresent() ? after : Optional.empty();
         this.fullCacheShards = fullCacheShards;
     }
 

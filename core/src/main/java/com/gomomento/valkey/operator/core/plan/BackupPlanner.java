@@ -94,9 +94,11 @@ public final class BackupPlanner {
                 .flatMap(name -> backupsOf.apply(name).stream())
                 .filter(Backup::isGood)
                 .toList();
+        if (others.isEmpty()) {
+            return view;
+        }
         return view.details()
                 .backups()
-                .filter(_ -> !others.isEmpty())
                 .map(own -> view.withBackups(
                         new BackupView(own.backups(), own.referred(), own.movers(), others, own.requested())))
                 .orElse(view);

@@ -101,7 +101,10 @@ final class NextLedger {
                 || (known && draft.resharding().wasBegunByOthers())) {
             // The sizes are kept, because without them the numbers of slots would look uneven. The result of
             // another operator's moves counts as even, too. Otherwise both would move slots for ever.
-            return before.filter(_ -> known).map(moving -> new Ledger.Moving(shards, 0, moving.sizes()));
+            return known
+                    ? Optional.of(
+                            new Ledger.Moving(shards, 0, before.orElseThrow().sizes()))
+                    : Optional.empty();
         }
         int remaining = draft.resharding().slotsLeft().getAsInt();
         return before.filter(moving -> moving.slots() >= remaining)

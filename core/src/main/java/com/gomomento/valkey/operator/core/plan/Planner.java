@@ -253,8 +253,8 @@ public final class Planner {
                 SpecInForce.of(written, resolution, observation, published, remembered.of(written.uid(), now));
         ClusterDeclaration declaration = inForce.declaration();
         boolean valid = inForce.source() == SpecInForce.Source.WRITTEN;
-        Ledger ledger = withoutOldRefusals(
-                remembered.of(declaration.uid(), now), inForce.spec().filter(_ -> valid));
+        Ledger ledger =
+                withoutOldRefusals(remembered.of(declaration.uid(), now), valid ? inForce.spec() : Optional.empty());
         Draft draft = new Draft(declaration.key(), ledger, now, QUIET_POLL);
         Heartbeat heartbeat = Heartbeat.of(published, draft, ledger, now);
         observation.access().warnings().forEach(draft::tellOnce);

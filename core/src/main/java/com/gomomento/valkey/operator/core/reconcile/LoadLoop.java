@@ -65,9 +65,12 @@ public final class LoadLoop {
             SortedMap<NodeName, Utilization> whole = new TreeMap<>(utilization);
             whole.values().removeIf(sample -> sample.memoryPercent().isEmpty());
             Map<NodeName, Work> work = new HashMap<>();
-            first.forEach((node, sample) -> Optional.ofNullable(earlier.get(node))
-                    .filter(_ -> whole.containsKey(node))
-                    .ifPresent(second -> work.put(node, Work.between(sample, second))));
+            first.forEach((node, sample) -> {
+                LoadSample second = earlier.get(node);
+                if (second != null && whole.containsKey(node)) {
+                    work.put(node, Work.between(sample, second));
+                }
+            });
             autoscaling.run(cluster, whole, work, now);
             publish(utilization);
         });
@@ -91,9 +94,10 @@ public final class LoadLoop {
             LoadSample second = later.get(pod.name());
             if (first != null && second != null && isOneInterval(first, second)) {
                 // The two servers answer some milliseconds apart, so a replica may seem to be ahead.
-                Optional<Long> lag = Optional.ofNullable(written.get(pod.shard()))
-                        .filter(_ -> second.role() == Role.REPLICA)
-                        .map(offset -> Math.max(0, offset - second.offset()));
+                Long offset = written.get(pod.shard());
+                Optional<Long> lag = offset != null && second.role() == Role.REPLICA
+                        ? Optional.of(Math.max(0, offset - second.offset()))
+                        : Optional.empty();
                 ServerConfig.limits(pod)
                         // Without a limit, the measure is the one core that runs the commands.
                         .map(limits -> limits.cpuMillis() > 0 ? limits.cpuMillis() / 1000.0 : 1.0)

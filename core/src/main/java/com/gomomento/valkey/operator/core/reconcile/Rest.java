@@ -118,9 +118,10 @@ public final class Rest {
 
     /** Returns what the last plan has seen, if this step needs nothing new but the servers' answers. */
     Optional<Settled> known(Ledger ledger, Instant now) {
+        if (!now.isBefore(ledger.nextHeartbeat()) || !checks(ledger.access()).allMatch(now::isBefore)) {
+            return Optional.empty();
+        }
         return lasting(now)
-                .filter(_ -> now.isBefore(ledger.nextHeartbeat())
-                        && checks(ledger.access()).allMatch(now::isBefore))
                 // No watch reports the labels of a namespace.
                 .filter(last -> !Restrictions.needLabels(
                         last.cluster().declaration(), last.cluster().catalog()));

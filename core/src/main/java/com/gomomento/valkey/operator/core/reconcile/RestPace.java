@@ -37,9 +37,10 @@ public final class RestPace {
      */
     public static Duration requeueAfter(ReconcileLoop.Outcome outcome, int clusters, Instant now) {
         Ledger ledger = outcome.ledger();
+        if (!outcome.requeueAfter().equals(USUAL) || ledger.unsettledSince().isPresent()) {
+            return outcome.requeueAfter();
+        }
         Optional<ClusterSpec> resting = ledger.lastGood()
-                .filter(_ -> outcome.requeueAfter().equals(USUAL)
-                        && ledger.unsettledSince().isEmpty())
                 .filter(spec -> spec.shards() >= LEAST_SHARDS
                         && spec.replicasPerShard() > 0
                         && !ServerConfig.forbidsElections(spec));

@@ -134,12 +134,13 @@ public final class Lineage {
 
     /** Returns the number of the term that a server's data is from; 0 if it has none. */
     public long termOfData(StandaloneServer server) {
-        return server.follows()
-                .filter(_ -> server.holdsCopy())
-                .map(told -> server.hasSynced()
-                        ? terms.getOrDefault(told.term().primary(), told.term()).number()
-                        : told.earlier())
-                .orElse(0L);
+        if (server.follows().isEmpty() || !server.holdsCopy()) {
+            return 0;
+        }
+        Note.Follows told = server.follows().get();
+        return server.hasSynced()
+                ? terms.getOrDefault(told.term().primary(), told.term()).number()
+                : told.earlier();
     }
 
     /** Returns the term in force; empty if no server has data, as far as is known. */

@@ -41,7 +41,7 @@ public final class OneShard {
 
     private OneShard(Lineage lineage) {
         this.lineage = lineage;
-        this.absent = lineage.winner().filter(_ -> lineage.primary().isEmpty());
+        this.absent = lineage.primary().isEmpty() ? lineage.winner() : Optional.empty();
     }
 
     /** Returns a report for each server that was asked. */
@@ -101,9 +101,13 @@ public final class OneShard {
 
     /** While the primary is absent, every replica counts as a candidate to replace it, also a replica that follows an earlier primary. */
     private Optional<NodeId> followed(StandaloneServer server) {
-        return server.follows()
-                .flatMap(told -> absent.or(() -> Optional.of(told.term()).filter(_ -> server.obeys())))
-                .map(Term::primary);
+        if (server.follows().isEmpty()) {
+            return Optional.empty();
+        }
+        if (absent.isPresent()) {
+            return absent.map(Term::primary);
+        }
+        return server.obeys() ? server.follows().map(told -> told.term().primary()) : Optional.empty();
     }
 
     private NodeReport report(StandaloneServer server, Beliefs view, long newestData) {

@@ -85,9 +85,11 @@ class MarksTest {
 
     private static Map<String, String> some(Random random, int length) {
         Map<String, String> values = new TreeMap<>();
-        NAMES.stream()
-                .filter(_ -> random.nextBoolean())
-                .forEach(name -> values.put(name, "x".repeat(length * random.nextInt(3))));
+        for (String name : NAMES) {
+            if (random.nextBoolean()) {
+                values.put(name, "x".repeat(length * random.nextInt(3)));
+            }
+        }
         return values;
     }
 

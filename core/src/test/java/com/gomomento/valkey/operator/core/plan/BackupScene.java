@@ -255,10 +255,7 @@ final class BackupScene {
                         task.job().user(),
                         "pod",
                         task.token(),
-                        task.servers().filter(_ -> task.job() instanceof MoverTask.Take).stream()
-                                .flatMap(servers -> servers.shards().stream())
-                                .map(MoverTask.Shard::source)
-                                .toList(),
+                        sources(task),
                         scene.now,
                         Optional.empty(),
                         false,
@@ -277,5 +274,15 @@ final class BackupScene {
                                 asked,
                                 mover.report()));
         }
+    }
+
+    private static List<NodeName> sources(MoverTask task) {
+        if (!(task.job() instanceof MoverTask.Take)) {
+            return List.of();
+        }
+        return task.servers().stream()
+                .flatMap(servers -> servers.shards().stream())
+                .map(MoverTask.Shard::source)
+                .toList();
     }
 }

@@ -114,7 +114,13 @@ class ImageTrialTest {
     }
 
     private long minutesWithATrial(int minutes) {
-        return IntStream.range(0, minutes).filter(_ -> !nextMinute().isEmpty()).count();
+        long count = 0;
+        for (int minute = 0; minute < minutes; minute++) {
+            if (!nextMinute().isEmpty()) {
+                count++;
+            }
+        }
+        return count;
     }
 
     private VolumeAction.Read awaitTrial() {

@@ -111,10 +111,9 @@ class LoadBalancersTest {
                         ""))
                 .stream()
                 .toList();
-        List<NodeName> proven = scene.nodes.stream()
-                .filter(_ -> passwordsAreInForce)
-                .map(node -> node.name)
-                .toList();
+        List<NodeName> proven = passwordsAreInForce
+                ? scene.nodes.stream().map(node -> node.name).toList()
+                : List.of();
         return ExposedPlans.of(
                 scene,
                 new Reach(ClusterMode.STANDALONE, wanted, Optional.empty(), ServiceOptions.INSIDE),

@@ -186,7 +186,7 @@ final class VolumeScene {
         for (VolumeAction.Mark mark : only(VolumeAction.Mark.class, plan)) {
             change(mark.volume(), volume -> {
                 volume.notes.putAll(mark.annotations());
-                volume.owner = Optional.of(scene.uid).filter(_ -> mark.owned());
+                volume.owner = mark.owned() ? Optional.of(scene.uid) : Optional.empty();
             });
         }
         return plan;
@@ -301,8 +301,9 @@ final class VolumeScene {
         Reading reading = new Reading(
                 state,
                 "",
-                Optional.of(new Reading.Nodes(position, currentEpoch, List.of(open)))
-                        .filter(_ -> !reach.isStandalone()),
+                reach.isStandalone()
+                        ? Optional.empty()
+                        : Optional.of(new Reading.Nodes(position, currentEpoch, List.of(open))),
                 Scene.NOW.plusSeconds(node.ordinal),
                 0,
                 GIB,

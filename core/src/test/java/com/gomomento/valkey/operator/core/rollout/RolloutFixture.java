@@ -184,7 +184,7 @@ abstract class RolloutFixture {
     static Catalog.Config config(Optional<String> base, Map<String, String> directives) {
         return new Catalog.Config(
                 base,
-                Optional.of("valkey").filter(_ -> base.isEmpty()),
+                base.isEmpty() ? Optional.of("valkey") : Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>(directives));

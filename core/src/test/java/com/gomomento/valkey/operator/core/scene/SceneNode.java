@@ -315,7 +315,7 @@ public final class SceneNode {
                 .exit(exit)
                 .labels(labels())
                 .annotations(annotations())
-                .sizing(sizing.filter(_ -> phase != PodView.Phase.PENDING))
+                .sizing(phase == PodView.Phase.PENDING ? Optional.empty() : sizing)
                 .details(details)
                 .build());
     }

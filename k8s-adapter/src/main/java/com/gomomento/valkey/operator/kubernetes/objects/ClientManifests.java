@@ -197,9 +197,10 @@ public final class ClientManifests {
     }
 
     private static List<Map<String, Object>> ports(ClientObject.EndpointSlice slice) {
-        return Stream.concat(
-                        Stream.of(slice.port()),
-                        Stream.of(ClientObject.Service.CLIENT_PORT).filter(_ -> slice.alsoClientPort()))
+        List<String> names = slice.alsoClientPort()
+                ? List.of(slice.port(), ClientObject.Service.CLIENT_PORT)
+                : List.of(slice.port());
+        return names.stream()
                 .map(name -> Map.<String, Object>of("name", name, "port", ServerConfig.CLIENT_PORT, "protocol", "TCP"))
                 .toList();
     }
@@ -309,15 +310,16 @@ public final class ClientManifests {
 
     /** Reads a ConfigMap; empty if it is not the one for applications. */
     static Optional<Read> connection(KubeObject object) {
-        return Optional.of(object)
-                .filter(_ -> suffix(object).equals(ClientObject.Connection.SUFFIX))
-                .map(_ -> new Read(
-                        new ClientObject.Connection(object.texts("data")),
-                        true,
-                        Optional.empty(),
-                        List.of(),
-                        List.of(),
-                        false));
+        if (!suffix(object).equals(ClientObject.Connection.SUFFIX)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Read(
+                new ClientObject.Connection(object.texts("data")),
+                true,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                false));
     }
 
     private static Optional<ServiceName> serviceName(KubeObject object, BiPredicate<ServiceName, String> fits) {

@@ -75,7 +75,6 @@ public final class Leftovers {
             ObjectRef.Kind kind, KubeObject object, ClusterKey key, Function<ClusterKey, List<ObjectName>> names) {
         ObjectName name = object.objectName();
         String suffix = name.name().substring(key.name().length());
-        Optional<Leftover.Content> plain = Optional.of(new Leftover.Plain());
         return switch (kind) {
             case POD -> pod(object, key);
             case NODE ->
@@ -83,22 +82,25 @@ public final class Leftovers {
                         ? Optional.of(new Leftover.Node(object.at("status").text("podUID")))
                         : Optional.empty();
             case MOVER ->
-                plain.filter(_ ->
-                        VolumeReaderPods.read(object).isPresent() || isOfMover(name, user -> Names.mover(key, user)));
-            case ENDPOINT_SLICE ->
-                plain.filter(_ -> Stream.of(ServiceName.values())
-                                .anyMatch(service -> suffix.startsWith("-" + service.suffix()))
-                        && object.metadata()
-                                .has(Map.of("labels", Map.of(ResourceKind.SLICE_MANAGED_BY, ValkeyKind.GROUP))));
+                plainIf(VolumeReaderPods.read(object).isPresent() || isOfMover(name, user -> Names.mover(key, user)));
+            case ENDPOINT_SLICE -> plainIf(isOurSlice(object, suffix));
             case CONFIG_MAP ->
                 name.equals(Names.serverConfig(key))
                         ? Optional.of(new Leftover.ServerConfig(note(object)))
-                        : plain.filter(_ -> names.apply(key).contains(name));
+                        : plainIf(names.apply(key).contains(name));
             case SECRET -> secret(name, key, names.apply(key));
-            case SERVICE, DISRUPTION_BUDGET ->
-                plain.filter(_ -> names.apply(key).contains(name));
+            case SERVICE, DISRUPTION_BUDGET -> plainIf(names.apply(key).contains(name));
             case CLUSTER, BACKUP, CLAIM -> Optional.empty();
         };
+    }
+
+    private static Optional<Leftover.Content> plainIf(boolean isOurs) {
+        return isOurs ? Optional.of(new Leftover.Plain()) : Optional.empty();
+    }
+
+    private static boolean isOurSlice(KubeObject slice, String suffix) {
+        return Stream.of(ServiceName.values()).anyMatch(service -> suffix.startsWith("-" + service.suffix()))
+                && slice.metadata().has(Map.of("labels", Map.of(ResourceKind.SLICE_MANAGED_BY, ValkeyKind.GROUP)));
     }
 
     private static Optional<Leftover.Content> secret(ObjectName name, ClusterKey key, List<ObjectName> own) {

@@ -186,7 +186,10 @@ public final class MoverPod {
     }
 
     private static String sources(MoverTask task) {
-        return task.servers().filter(_ -> task.job() instanceof MoverTask.Take).stream()
+        if (!(task.job() instanceof MoverTask.Take)) {
+            return "";
+        }
+        return task.servers().stream()
                 .flatMap(servers -> servers.shards().stream())
                 .map(shard -> shard.source().value())
                 .collect(Collectors.joining(" "));

@@ -46,10 +46,7 @@ final class PodReader {
                 shard(pod),
                 phase,
                 condition(status, "Ready", "True").isPresent(),
-                condition(status, "Ready", "False")
-                        // The time may be that of the sidecar's exit, which says nothing about the server.
-                        .filter(_ -> restartingSidecar(status).isEmpty())
-                        .flatMap(ready -> ready.time("lastTransitionTime")),
+                unreadySince(status),
                 metadata.time("deletionTimestamp"),
                 pod.at("spec").text("nodeName"),
                 status.text("podIP"),
@@ -72,6 +69,14 @@ final class PodReader {
                                 .skip(1)
                                 .findFirst()
                                 .flatMap(second -> second.text("ip"))));
+    }
+
+    private static Optional<Instant> unreadySince(KubeObject status) {
+        if (restartingSidecar(status).isPresent()) {
+            // The time may be that of the sidecar's exit, which says nothing about the server.
+            return Optional.empty();
+        }
+        return condition(status, "Ready", "False").flatMap(ready -> ready.time("lastTransitionTime"));
     }
 
     /**
@@ -265,18 +270,22 @@ final class PodReader {
 
     /** The end of a sidecar while the server still runs. */
     private static Optional<PodView.Exit> sidecarExit(KubeObject status) {
+        if (!container(status, "containerStatuses").flag("ready")) {
+            // A sidecar must not excuse a server that fails its own probe.
+            return Optional.empty();
+        }
         return status.objects("containerStatuses").stream()
                 .filter(container -> !container.at("state", "terminated").isEmpty())
                 .findFirst()
                 .map(PodReader::otherContainersExit)
-                .or(() -> restartingSidecar(status))
-                // A sidecar must not excuse a server that fails its own probe.
-                .filter(_ -> container(status, "containerStatuses").flag("ready"));
+                .or(() -> restartingSidecar(status));
     }
 
     private static Optional<PodView.Exit> restartingSidecar(KubeObject status) {
+        if (!status.hasText("phase", "Running")) {
+            return Optional.empty();
+        }
         return status.objects("initContainerStatuses").stream()
-                .filter(_ -> status.hasText("phase", "Running"))
                 // A sidecar has no last state after its first exit.
                 .flatMap(sidecar -> crash(sidecar, "lastState").or(() -> crash(sidecar, "state")).stream())
                 .findFirst();

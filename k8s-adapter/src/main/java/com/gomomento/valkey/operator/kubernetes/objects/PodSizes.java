@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.model.Resources;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -74,10 +75,15 @@ public record PodSizes(List<Amount> cpu, List<Amount> memory) {
     private static List<Amount> amounts(List<Amount> preferred, List<String> fixed, Optional<String> ofServer) {
         String server = ofServer.orElse(Resources.NONE);
         boolean useful = amount(server).compareTo(amount(preferred.getFirst().limit())) <= 0;
-        Stream<String> falling = Stream.concat(fixed.stream(), Stream.of(server).filter(_ -> useful))
-                .sorted(Comparator.comparing(PodSizes::amount).reversed());
-        Stream<Amount> others =
-                Stream.concat(falling, Stream.of(server).filter(_ -> !useful)).map(Amount::fixed);
+        List<String> falling = new ArrayList<>(fixed);
+        if (useful) {
+            falling.add(server);
+        }
+        falling.sort(Comparator.comparing(PodSizes::amount).reversed());
+        if (!useful) {
+            falling.add(server);
+        }
+        Stream<Amount> others = falling.stream().map(Amount::fixed);
         List<Amount> all = Stream.concat(preferred.stream(), others).distinct().toList();
         // If the size of a server is refused, the namespace lacks the room that the manual asks for, and that refusal
         // says so.

@@ -70,8 +70,9 @@ final class VolumeReaderPods {
         if (ended.isEmpty() && !phase.equals("Failed") && !phase.equals("Succeeded")) {
             return Optional.empty();
         }
-        return Optional.of(MoverReader.clipped(message.filter(_ -> code.equals(Optional.of(1L)))
-                .map(String::strip)
-                .orElseGet(() -> "the pod ended without a result " + MoverReader.death(ended, status))));
+        if (code.equals(Optional.of(1L)) && message.isPresent()) {
+            return Optional.of(MoverReader.clipped(message.get().strip()));
+        }
+        return Optional.of(MoverReader.clipped("the pod ended without a result " + MoverReader.death(ended, status)));
     }
 }

@@ -63,7 +63,7 @@ public final class BackupEncoder {
         put(json, "bytes", status.content().map(BackupStatus.Content::bytes));
         put(json, "failures", positive(status.failures()));
         put(json, "retryAt", status.retryAt().map(Instant::toString));
-        put(json, "leftovers", Optional.of(true).filter(_ -> status.leftovers()));
+        put(json, "leftovers", status.leftovers() ? Optional.of(true) : Optional.empty());
         return json;
     }
 
@@ -174,11 +174,11 @@ public final class BackupEncoder {
     }
 
     private static Optional<String> text(String text) {
-        return Optional.of(text).filter(_ -> !text.isEmpty());
+        return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
     private static Optional<Long> positive(long number) {
-        return Optional.of(number).filter(_ -> number > 0);
+        return number > 0 ? Optional.of(number) : Optional.empty();
     }
 
     private static void put(Map<String, Object> json, String name, Optional<?> value) {

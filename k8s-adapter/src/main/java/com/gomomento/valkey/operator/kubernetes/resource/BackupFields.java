@@ -57,7 +57,7 @@ final class BackupFields {
                 () -> Optional.of(new BackupSpec.Retention(count, maxAge.map(BackupFields::age))), faults);
         return Optional.of(new BackupSpec(
                 store(backup),
-                schedule.filter(_ -> !suspended),
+                suspended ? Optional.empty() : schedule,
                 kept.orElse(BackupSpec.Retention.FOR_EVER),
                 backup.word("onShardLoss", ON_SHARD_LOSS).orElse(BackupSpec.OnShardLoss.EMPTY),
                 faults.stream().reduce((first, second) -> first + "; " + second)));
@@ -101,7 +101,7 @@ final class BackupFields {
                                 s3.text("prefix").orElse("").replaceAll("^/+|/+$", ""),
                                 s3.text("endpoint"),
                                 s3.text("region"),
-                                Optional.of(s3.flag("pathStyle")).filter(_ -> s3.has("pathStyle")),
+                                s3.has("pathStyle") ? Optional.of(s3.flag("pathStyle")) : Optional.empty(),
                                 secret(s3, "credentialsSecretRef"),
                                 secret(s3, "caSecretRef"),
                                 s3.object("encryption")
@@ -131,7 +131,7 @@ final class BackupFields {
 
     private static Bootstrap restore(Fields restore) {
         Optional<String> backupRef = restore.text("backupRef");
-        Optional<String> newest = Optional.of(Bootstrap.FromStore.NEWEST).filter(_ -> restore.flag("newest"));
+        Optional<String> newest = restore.flag("newest") ? Optional.of(Bootstrap.FromStore.NEWEST) : Optional.empty();
         Optional<String> name = restore.text("name").or(() -> newest);
         List<String> files = restore.texts("files");
         Optional<Store> store = restore.has("store") ? Optional.of(store(restore)) : Optional.empty();

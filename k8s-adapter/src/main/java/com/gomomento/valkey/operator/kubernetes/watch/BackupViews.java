@@ -183,9 +183,9 @@ public final class BackupViews implements AutoCloseable {
 
         @Override
         public Optional<byte[]> ofMover() {
+            Optional<byte[]> line = MoverLog.lastLine(api, pod, MoverPod.CONTAINER);
             // A successor may have the pod's name by the time of the answer.
-            return MoverLog.lastLine(api, pod, MoverPod.CONTAINER)
-                    .filter(_ -> atWork(pod, mover).isPresent());
+            return line.isPresent() && atWork(pod, mover).isPresent() ? line : Optional.empty();
         }
 
         @Override

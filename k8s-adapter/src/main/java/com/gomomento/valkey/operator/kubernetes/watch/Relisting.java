@@ -154,8 +154,10 @@ final class Relisting implements Runnable {
         ObjectName name = object.objectName();
         String version = object.resourceVersion();
         MirrorEntries.ClusterSeen seen = MirrorEntries.cluster(object).withoutSpec();
+        if (mirror.clusters.get(name).isPresent()) {
+            return Optional.empty();
+        }
         return Mirror.readable(seen.declaration())
-                .filter(_ -> mirror.clusters.get(name).isEmpty())
                 .map(cluster -> Planner.halted(cluster, seen.status(), refusal, Ledger.EMPTY, clock.instant())
                         .status())
                 .filter(status -> !seen.status().map(ClusterStatus::message).equals(Optional.of(status.message())))

@@ -277,9 +277,11 @@ public final class Watches implements AutoCloseable {
         // The ValkeyNodes of v0.6 can be read once they are adopted.
         boolean ofV06 =
                 kind == ResourceKind.NODE && sentence(object.value()).equals(Optional.of(ResourceDecoder.NODE_OF_V06));
-        sentence(object.value())
-                .filter(_ -> ours && !ofV06)
-                .ifPresent(sentence -> log(Journal.Level.WARN, "object can't be read", kind, object.name(), sentence));
+        if (ours && !ofV06) {
+            sentence(object.value())
+                    .ifPresent(
+                            sentence -> log(Journal.Level.WARN, "object can't be read", kind, object.name(), sentence));
+        }
     }
 
     private static Optional<String> sentence(Object value) {

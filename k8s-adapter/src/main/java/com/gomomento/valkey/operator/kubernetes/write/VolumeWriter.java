@@ -84,8 +84,9 @@ public record VolumeWriter(ApiServer api, Mirror mirror, OwnedWriter writer, Mov
             if (!VolumeClaimManifests.isUsedBy(found.body(), owner.uid())) {
                 return Optional.of(OwnedWriter.foreign(ResourceKind.CLAIM, name));
             }
-            return Optional.of(OwnedWriter.terminating(ResourceKind.CLAIM, name))
-                    .filter(_ -> found.body().terminating());
+            return found.body().terminating()
+                    ? Optional.of(OwnedWriter.terminating(ResourceKind.CLAIM, name))
+                    : Optional.empty();
         }
         return Optional.of(answer.asResult());
     }
@@ -120,7 +121,7 @@ public record VolumeWriter(ApiServer api, Mirror mirror, OwnedWriter writer, Mov
     }
 
     private ActionResult mark(ClusterDeclaration owner, VolumeAction.Mark mark) {
-        Optional<String> wanted = Optional.of(owner.uid()).filter(_ -> mark.owned());
+        Optional<String> wanted = mark.owned() ? Optional.of(owner.uid()) : Optional.empty();
         Optional<String> seen = mark.volume().owner();
         Map<String, Object> metadata = new TreeMap<>(Map.of("annotations", mark.annotations()));
         if (!seen.equals(wanted)) {

@@ -97,7 +97,7 @@ final class Splitter {
     }
 
     private boolean keep(Pieces.Source pieces) {
-        unread = Optional.of(pieces).filter(_ -> payload.isKept());
+        unread = payload.isKept() ? Optional.of(pieces) : Optional.empty();
         return unread.isPresent();
     }
 

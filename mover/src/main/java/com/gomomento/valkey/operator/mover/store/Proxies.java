@@ -24,10 +24,8 @@ record Proxies(Map<String, String> environment) {
                 .anyMatch(entry -> covers(entry, host))) {
             return Optional.empty();
         }
-        return variable("HTTPS_PROXY")
-                .filter(_ -> target.getScheme().equals("https"))
-                .or(() -> variable("HTTP_PROXY"))
-                .map(Proxies::parse);
+        Optional<String> secure = target.getScheme().equals("https") ? variable("HTTPS_PROXY") : Optional.empty();
+        return secure.or(() -> variable("HTTP_PROXY")).map(Proxies::parse);
     }
 
     private Optional<String> variable(String name) {

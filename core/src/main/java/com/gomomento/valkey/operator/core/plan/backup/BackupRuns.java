@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
@@ -113,9 +114,10 @@ public final class BackupRuns {
     /** Returns the token of the mover that a status asks for. */
     private static Optional<String> token(Backup backup) {
         BackupStatus status = backup.status();
-        return status.origin()
-                .filter(_ -> backup.isUnfinished() || status.leftovers())
-                .map(_ -> (backup.isUnfinished() ? "take-" : "delete-") + backup.uid() + "-" + status.failures());
+        if (status.origin().isEmpty() || !(backup.isUnfinished() || status.leftovers())) {
+            return Optional.empty();
+        }
+        return Optional.of((backup.isUnfinished() ? "take-" : "delete-") + backup.uid() + "-" + status.failures());
     }
 
     private boolean isDue(Backup backup) {
@@ -251,13 +253,21 @@ public final class BackupRuns {
 
     /** Returns why a mover has to give way to a repair. */
     private Optional<String> inTheWay(Mover mover) {
-        return mover.sources().stream()
+        Optional<Member> needed = mover.sources().stream()
                 .flatMap(name -> Stream.ofNullable(situation.members().get(name)))
                 .filter(source -> BackupStart.isNeededForSync(source, situation))
-                .findFirst()
-                .map(source -> "it gave way to a full sync from pod " + source.name())
-                .or(() -> Optional.of(QuotaRoom.GAVE_WAY).filter(_ -> QuotaRoom.isNeeded(situation)))
-                .or(() -> Optional.of("it gave way to a restore").filter(_ -> Filling.replacesAllKeys(situation)));
+                .findFirst();
+        if (needed.isPresent()) {
+            return Optional.of(
+                    "it gave way to a full sync from pod " + needed.get().name());
+        }
+        if (QuotaRoom.isNeeded(situation)) {
+            return Optional.of(QuotaRoom.GAVE_WAY);
+        }
+        if (Filling.replacesAllKeys(situation)) {
+            return Optional.of("it gave way to a restore");
+        }
+        return Optional.empty();
     }
 
     private static BackupStatus pending(BackupStatus status, String message) {

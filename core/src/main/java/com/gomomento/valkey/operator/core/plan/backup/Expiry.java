@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.KeyDrop;
 import com.gomomento.valkey.operator.core.plan.situation.Spec;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -27,23 +28,27 @@ public final class Expiry {
     /** Returns the writes that mark backups as expired, and that delete the ValkeyBackups of old failures. */
     public static List<BackupAction> actions(
             String clusterUid, Optional<BackupSpec> backups, BackupView view, ClusterStatus status, Instant now) {
-        Stream<BackupAction> expired = backups.stream()
-                // A refill may need any of them, and the status may not have the time of the loss yet.
-                .filter(_ -> status.unfinishedFill().isEmpty())
-                .filter(_ -> Filling.preparing(status).isEmpty())
-                // The backups of ancestors stay. Others may continue their data, too, and their losses are not known
-                // here.
-                .flatMap(spec -> expired(spec.retention(), view.good(clusterUid), status, now))
-                .map(backup -> new BackupAction.WriteStatus(
-                        backup,
-                        backup.status()
-                                .in(BackupStatus.State.COMPLETED, "expired; its files are being deleted", true)));
-        Stream<BackupAction> failed = view.backups().reversed().stream()
+        List<BackupAction> actions = new ArrayList<>();
+        // A refill may need any of the backups, and the status may not have the time of the loss yet.
+        if (backups.isPresent()
+                && status.unfinishedFill().isEmpty()
+                && Filling.preparing(status).isEmpty()) {
+            // The backups of ancestors stay. Other clusters may continue their data, too, and the losses of those
+            // clusters are not known here.
+            expired(backups.get().retention(), view.good(clusterUid), status, now)
+                    .map(backup -> new BackupAction.WriteStatus(
+                            backup,
+                            backup.status()
+                                    .in(BackupStatus.State.COMPLETED, "expired; its files are being deleted", true)))
+                    .forEach(actions::add);
+        }
+        view.backups().reversed().stream()
                 .filter(backup -> backup.scheduled() && backup.status().state() == BackupStatus.State.FAILED)
                 .skip(FAILURES_KEPT)
                 .filter(backup -> !backup.status().leftovers() && !backup.keep().orElse(false))
-                .map(BackupAction.Delete::new);
-        return Stream.concat(expired, failed).toList();
+                .map(BackupAction.Delete::new)
+                .forEach(actions::add);
+        return List.copyOf(actions);
     }
 
     private static Stream<Backup> expired(

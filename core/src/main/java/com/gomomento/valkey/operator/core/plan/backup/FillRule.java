@@ -84,11 +84,15 @@ public final class FillRule implements Rule.Repair {
                 .bootstrap()
                 .map(bootstrap -> bootstrap instanceof Bootstrap.Import ? MoverUser.IMPORT : MoverUser.RESTORE);
         if (!situation.formed() || unfinished.filter(Fill::isBootstrapping).isPresent()) {
-            // Once slots have owners, the servers may hold a part of the data, and stay closed whatever the spec says.
-            return asked.map(user -> unfinished
-                            .filter(fill -> fill.user() == user)
-                            .orElseGet(() -> Fill.begin(user, Optional.empty(), attempts)))
-                    .or(() -> unfinished.filter(_ -> situation.formed()));
+            if (asked.isEmpty()) {
+                // Once slots have owners, the servers may hold a part of the data, and stay closed whatever the spec
+                // says.
+                return situation.formed() ? unfinished : Optional.empty();
+            }
+            MoverUser user = asked.get();
+            return unfinished
+                    .filter(fill -> fill.user() == user)
+                    .or(() -> Optional.of(Fill.begin(user, Optional.empty(), attempts)));
         }
         SlotSet lost = draft.fill().lost();
         if (lost.isEmpty() || Filling.onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY) {

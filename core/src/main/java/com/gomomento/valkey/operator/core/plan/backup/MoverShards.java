@@ -30,7 +30,7 @@ record MoverShards(List<Shard> shards) {
                         owner -> owner.serves() && !situation.cluster().moving().contains(owner.liveId()));
         boolean whole =
                 SlotSet.union(owning.stream().map(Shard::slots).toList()).containsAll(slots);
-        return Optional.of(found).filter(_ -> steady && whole);
+        return steady && whole ? Optional.of(found) : Optional.empty();
     }
 
     List<Member> primaries() {

@@ -30,9 +30,9 @@ public final class Movers {
                 Filling.of(situation).or(() -> RestoreStart.ordered(situation)).filter(Fill::needsMover);
         BackupView view = situation.cluster().kubernetes().backups();
         boolean cutOver = isToCutOver(situation);
-        Optional<MoverTask> listing = StoreListing.wanted(situation)
-                .filter(_ ->
-                        fill.filter(asked -> asked.user() == MoverUser.RESTORE).isEmpty());
+        boolean restores =
+                fill.filter(asked -> asked.user() == MoverUser.RESTORE).isPresent();
+        Optional<MoverTask> listing = restores ? Optional.empty() : StoreListing.wanted(situation);
         List<BackupAction> actions = new ArrayList<>();
         for (Mover mover : view.movers()) {
             boolean wanted = fill.filter(asked -> asked.user() == mover.user()
@@ -52,7 +52,7 @@ public final class Movers {
                 .filter(asked -> asked.inPlace().isEmpty()
                         || BackupSources.mover(situation).isEmpty())
                 .flatMap(asked -> task(asked, situation))
-                .or(() -> listing.filter(_ -> view.mover(MoverUser.RESTORE).isEmpty()))
+                .or(() -> view.mover(MoverUser.RESTORE).isEmpty() ? listing : Optional.empty())
                 .ifPresent(task -> actions.add(new BackupAction.Start(task)));
         return actions;
     }

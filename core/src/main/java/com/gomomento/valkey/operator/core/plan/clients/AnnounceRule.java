@@ -96,16 +96,19 @@ public final class AnnounceRule implements Rule.Repair {
     private static Function<Member, Map<String, String>> outside(ClientObject.Service service, Situation situation) {
         Map<NodeName, Integer> ports = new PodPorts(situation).inForce(service);
         boolean allUseNames = allUseNames(situation);
-        return member -> Optional.ofNullable(ports.get(member.name()))
-                .filter(_ -> allUseNames && told(member).containsKey(portDirective(situation)))
-                .map(port -> Map.of(
-                        Announcement.TYPE,
-                        Announcement.BY_NAME,
-                        Announcement.HOSTNAME,
-                        member.name() + "." + service.announced(),
-                        portDirective(situation),
-                        port.toString()))
-                .orElse(Map.of(Announcement.TYPE, Announcement.BY_NAME));
+        return member -> {
+            Integer port = ports.get(member.name());
+            if (port == null || !allUseNames || !told(member).containsKey(portDirective(situation))) {
+                return Map.of(Announcement.TYPE, Announcement.BY_NAME);
+            }
+            return Map.of(
+                    Announcement.TYPE,
+                    Announcement.BY_NAME,
+                    Announcement.HOSTNAME,
+                    member.name() + "." + service.announced(),
+                    portDirective(situation),
+                    port.toString());
+        };
     }
 
     /**

@@ -67,12 +67,14 @@ public final class StandaloneServicesRule implements Rule.Repair {
         if (known && ClientObjectWrites.mayHave(wanted, name, situation, draft)) {
             return Optional.of(LoadBalancers.possible(wanted, name, situation, draft));
         }
+        Optional<ClientObject.Service> present =
+                ClientObjectWrites.seen(situation).service(name);
+        if (present.isPresent()) {
+            return Optional.of(present.get().options());
+        }
         // Some platforms take charge of a load balancer only at its creation. But a cluster that has clients does not
         // wait for that.
-        return ClientObjectWrites.seen(situation)
-                .service(name)
-                .map(ClientObject.Service::options)
-                .or(() -> Optional.of(ServiceOptions.INSIDE).filter(_ -> !known || situation.hasBeenActive()));
+        return !known || situation.hasBeenActive() ? Optional.of(ServiceOptions.INSIDE) : Optional.empty();
     }
 
     private static boolean isReadable(Member member, Situation situation) {

@@ -99,12 +99,15 @@ public final class UnprovenSpec {
 
     /** Returns what the last pods that have run were made from; empty if a member has run with the new spec. */
     public static Optional<StoredSpec.Previous> previous(Situation wished) {
-        return SpecInForce.stored(wished.cluster().published())
-                .filter(_ -> wished.formed() && !proven(wished))
-                .map(stored -> stored.previous()
-                        .orElseGet(() -> asPrevious(wished.metadata().resolve(stored))))
-                .filter(last -> differ(
-                        with(last, wished.spec().resolved()), wished.spec().resolved()));
+        Optional<StoredSpec> stored = SpecInForce.stored(wished.cluster().published());
+        if (stored.isEmpty() || !wished.formed() || proven(wished)) {
+            return Optional.empty();
+        }
+        StoredSpec.Previous last = stored.get()
+                .previous()
+                .orElseGet(() -> asPrevious(wished.metadata().resolve(stored.get())));
+        ClusterSpec spec = wished.spec().resolved();
+        return differ(with(last, spec), spec) ? Optional.of(last) : Optional.empty();
     }
 
     /** False if the previous spec's Valkey can't read the volumes. The first spec of a re-created cluster may be too old, and never have run. */

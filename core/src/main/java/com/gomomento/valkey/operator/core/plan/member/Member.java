@@ -352,15 +352,18 @@ public record Member(
 
     /** Returns how its pod has taken over the volume of an earlier member, if it has. */
     public Optional<Start> start() {
-        return pod.filter(_ -> hasVolume())
-                .map(view -> view.annotations().get(Start.ANNOTATION))
-                .flatMap(Start::parse);
+        if (!hasVolume()) {
+            return Optional.empty();
+        }
+        return pod.map(view -> view.annotations().get(Start.ANNOTATION)).flatMap(Start::parse);
     }
 
     /** Returns what a live server with a volume says about its append-only file. */
     public Optional<AppendOnlyFile> appendOnlyFile() {
-        return answer.filter(_ -> hasVolume())
-                .flatMap(said -> said.load().details().appendOnlyFile());
+        if (!hasVolume()) {
+            return Optional.empty();
+        }
+        return answer.flatMap(said -> said.load().details().appendOnlyFile());
     }
 
     /** True if its volume is known to have the server's data just now. */

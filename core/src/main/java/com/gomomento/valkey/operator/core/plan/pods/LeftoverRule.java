@@ -52,16 +52,18 @@ public final class LeftoverRule implements Rule.Repair {
         ObjectRef object = leftover.object();
         Optional<ObjectAction> delete = Optional.of(new ObjectAction.Delete(object));
         return switch (leftover.content()) {
-            case Leftover.Pod pod -> delete.filter(_ -> isUseless(pod));
-            case Leftover.Node(Optional<String> podUid) ->
-                delete.filter(_ -> all.stream()
-                        .noneMatch(other ->
-                                podUid.equals(Optional.of(other.object().uid()))));
+            case Leftover.Pod pod -> isUseless(pod) ? delete : Optional.empty();
+            case Leftover.Node(Optional<String> podUid) -> hasUid(all, podUid) ? Optional.empty() : delete;
             case Leftover.Rotation _ -> delete;
             case Leftover.Plain _
             when object.kind() == ObjectRef.Kind.MOVER || object.kind() == ObjectRef.Kind.ENDPOINT_SLICE -> delete;
             case Leftover.Plain _, Leftover.ServerConfig _ -> Optional.of(new ObjectAction.Take(object));
         };
+    }
+
+    private static boolean hasUid(List<Leftover> all, Optional<String> uid) {
+        return all.stream()
+                .anyMatch(other -> uid.equals(Optional.of(other.object().uid())));
     }
 
     /** True if a leftover pod may be deleted. Only copies are, because somebody may have removed a pod's owner reference to keep that pod. */

@@ -272,12 +272,14 @@ public final class RetireRule implements Rule.Repair {
         if (!ViewAgreement.acceptedByAll(successor, owner, situation)) {
             return Optional.of(ViewAgreement.obstacle(successor, owner));
         }
-        return old.live()
-                ? ModuleFit.obstacle(successor, owner, situation)
-                        .filter(_ -> !lackTheSameModules(old, successor, owner, situation))
-                        .or(() -> OutsideClients.obstacle(successor, old, situation))
-                        .or(() -> missingCopy(shard, old, owner, situation))
-                : Optional.empty();
+        if (!old.live()) {
+            return Optional.empty();
+        }
+        Optional<String> module = ModuleFit.obstacle(successor, owner, situation);
+        if (module.isPresent() && !lackTheSameModules(old, successor, owner, situation)) {
+            return module;
+        }
+        return OutsideClients.obstacle(successor, old, situation).or(() -> missingCopy(shard, old, owner, situation));
     }
 
     /**

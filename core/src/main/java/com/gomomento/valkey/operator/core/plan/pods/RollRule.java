@@ -80,11 +80,15 @@ public final class RollRule implements Rule.Change {
 
     /** A drain has a deadline, so it waits for no mover, full disk or sidecar. Nor does the repair of a replica that is too old for its primary. */
     private static Optional<String> obstacleUnlessUrgent(List<Member> outdated, Situation situation) {
-        return MoverWaits.obstacleToChange(situation)
+        Optional<String> obstacle = MoverWaits.obstacleToChange(situation)
                 .or(() -> FreeDiskSpace.obstacleToChangeMembers(_ -> true, situation))
-                .or(() -> BrokenSidecars.obstacleToRoll(outdated, situation))
-                .filter(_ -> drain(outdated, situation).isEmpty())
-                .filter(_ -> situation.shards().values().stream().noneMatch(ViewAgreement::hasTooOldReplica));
+                .or(() -> BrokenSidecars.obstacleToRoll(outdated, situation));
+        return obstacle.isPresent() && isUrgent(outdated, situation) ? Optional.empty() : obstacle;
+    }
+
+    private static boolean isUrgent(List<Member> outdated, Situation situation) {
+        return drain(outdated, situation).isPresent()
+                || situation.shards().values().stream().anyMatch(ViewAgreement::hasTooOldReplica);
     }
 
     private static Optional<String> drain(List<Member> outdated, Situation situation) {
@@ -142,9 +146,10 @@ public final class RollRule implements Rule.Change {
                 continue;
             }
             Optional<String> obstacle = FreeDiskSpace.obstacleToCopy(shard, situation)
-                    .or(() -> ViewAgreement.obstacle(shard, next, situation))
-                    .or(() ->
-                            BackupSources.awaited(situation).filter(_ -> isNeitherDrainedNorDamaged(shard, situation)));
+                    .or(() -> ViewAgreement.obstacle(shard, next, situation));
+            if (obstacle.isEmpty() && isNeitherDrainedNorDamaged(shard, situation)) {
+                obstacle = BackupSources.awaited(situation);
+            }
             if (obstacle.isEmpty()) {
                 if (NewMembers.mustWait(shard, situation, draft)) {
                     return Optional.of("the back-off after the last crash in shard "
@@ -153,7 +158,9 @@ public final class RollRule implements Rule.Change {
                 replace(shard, next.get(), situation, draft);
                 return Optional.empty();
             }
-            first = first.or(() -> obstacle);
+            if (first.isEmpty()) {
+                first = obstacle;
+            }
         }
         return first;
     }

@@ -90,17 +90,16 @@ public final class TakeoverRule implements Rule.Repair {
                         .isPresent())
                 .max(BY_DATA);
         // A silent sibling may know of slots, and have their data.
-        orphan.filter(_ -> !betterMayReturn(shard, Instant.MIN, situation)).ifPresent(member -> {
-            draft.because(
-                    Reason.Kind.PROGRESS,
-                    member.name() + " replicates from a dead primary without slots; it becomes the primary of shard "
-                            + shard.id().index());
-            draft.act(new ValkeyAction.Failover(
-                    member.name(),
-                    member.liveId(),
-                    member.follows().orElseThrow(),
-                    ValkeyAction.Failover.Mode.TAKEOVER));
-        });
+        if (orphan.isEmpty() || betterMayReturn(shard, Instant.MIN, situation)) {
+            return;
+        }
+        Member member = orphan.get();
+        draft.because(
+                Reason.Kind.PROGRESS,
+                member.name() + " replicates from a dead primary without slots; it becomes the primary of shard "
+                        + shard.id().index());
+        draft.act(new ValkeyAction.Failover(
+                member.name(), member.liveId(), member.follows().orElseThrow(), ValkeyAction.Failover.Mode.TAKEOVER));
     }
 
     private static void decide(Shard shard, List<Member> followers, Situation situation, Draft draft) {

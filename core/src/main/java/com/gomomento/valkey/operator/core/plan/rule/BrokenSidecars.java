@@ -93,10 +93,11 @@ public final class BrokenSidecars {
         for (Shard shard : situation.shards().values()) {
             for (Seat seat : shard.seats()) {
                 SeatId id = new SeatId(shard.id(), seat.ordinal());
-                heldUp(seat, situation)
-                        .flatMap(PodView::template)
-                        .or(() -> situation.recall(FAILED_STARTS, id).filter(_ -> !hasServer(seat)))
-                        .ifPresent(template -> failed.put(id, template));
+                Optional<Fingerprint> template = heldUp(seat, situation).flatMap(PodView::template);
+                if (template.isEmpty() && !hasServer(seat)) {
+                    template = situation.recall(FAILED_STARTS, id);
+                }
+                template.ifPresent(found -> failed.put(id, found));
             }
         }
         return failed;
@@ -106,11 +107,15 @@ public final class BrokenSidecars {
     public static Map<NodeName, Instant> exits(Situation situation) {
         Map<NodeName, Instant> exits = new LinkedHashMap<>();
         for (Member member : situation.live()) {
-            if (sidecars(member).isPresent() && situation.inputs().hasCurrentTemplate(member)) {
-                Optional.of(situation.now())
-                        .filter(_ -> member.neverReady())
-                        .or(() ->
-                                situation.recall(EXITS, member.name()).filter(last -> situation.isRecent(last, STEADY)))
+            if (sidecars(member).isEmpty() || !situation.inputs().hasCurrentTemplate(member)) {
+                continue;
+            }
+            if (member.neverReady()) {
+                exits.put(member.name(), situation.now());
+            } else {
+                situation
+                        .recall(EXITS, member.name())
+                        .filter(last -> situation.isRecent(last, STEADY))
                         .ifPresent(last -> exits.put(member.name(), last));
             }
         }

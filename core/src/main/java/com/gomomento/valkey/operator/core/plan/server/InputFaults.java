@@ -33,16 +33,17 @@ public final class InputFaults {
             Observation observation,
             Optional<ClusterSpec> before,
             boolean beforeHasFailed) {
-        Optional<String> ofTls = observation
-                .access()
-                .tls()
-                .map(AccessReport.Certificates::fault)
-                .orElseGet(() -> declaration
-                        .tlsSecret()
-                        .filter(_ -> !declaration.deleting())
-                        .map(_ -> NO_TLS));
+        Optional<String> ofTls = ofTls(declaration, observation);
         return joined(Stream.concat(
                 ofSpec(declaration, resolution, observation, before, beforeHasFailed).stream(), ofTls.stream()));
+    }
+
+    private static Optional<String> ofTls(ClusterDeclaration declaration, Observation observation) {
+        Optional<AccessReport.Certificates> report = observation.access().tls();
+        if (report.isPresent()) {
+            return report.get().fault();
+        }
+        return declaration.tlsSecret().isPresent() && !declaration.deleting() ? Optional.of(NO_TLS) : Optional.empty();
     }
 
     /** True if a server has refused a rule of the users. AccessRule reports that. */

@@ -45,13 +45,15 @@ public final class MemoryRisk {
     public static Optional<String> warning(ClusterSpec spec) {
         Resources resources = spec.server().resources();
         long safe = MemoryBudget.safeMaxmemory(resources.memoryBytes());
-        return Optional.ofNullable(spec.server().directives().get(MAXMEMORY))
-                .filter(_ -> resources.limitsMemory() && ServerConfig.maxmemory(spec) > safe)
-                .map(text -> "maxmemory is " + text + " in a container of " + resources.memory()
-                        + (isDeadly(spec)
-                                ? ", so the kernel kills each server as soon as it is full"
-                                : ", so a full server lacks memory during a full sync")
-                        + "; lower maxmemory to " + MemorySize.inMegabytes(safe) + " or raise resources.memory");
+        String text = spec.server().directives().get(MAXMEMORY);
+        if (text == null || !resources.limitsMemory() || ServerConfig.maxmemory(spec) <= safe) {
+            return Optional.empty();
+        }
+        return Optional.of("maxmemory is " + text + " in a container of " + resources.memory()
+                + (isDeadly(spec)
+                        ? ", so the kernel kills each server as soon as it is full"
+                        : ", so a full server lacks memory during a full sync")
+                + "; lower maxmemory to " + MemorySize.inMegabytes(safe) + " or raise resources.memory");
     }
 
     private static boolean isDeadly(ClusterSpec spec) {
@@ -67,13 +69,18 @@ public final class MemoryRisk {
 
     /** Returns which part of its memory a pod's server may use for data; 0 if its user has not said so. */
     private static Optional<Double> share(PodView pod) {
-        return ServerConfig.resources(pod)
-                .flatMap(resources -> Optional.ofNullable(pod.annotations().get(Markers.DIRECTIVES))
-                        .map(text -> Optional.ofNullable(
-                                                Directives.parse(text).values().get(MAXMEMORY))
-                                        .flatMap(MemorySize::parseBytes)
-                                        .filter(_ -> resources.limitsMemory())
-                                        .orElse(0L)
-                                / (double) Math.max(1, resources.memoryBytes())));
+        Optional<Resources> resources = ServerConfig.resources(pod);
+        String directives = pod.annotations().get(Markers.DIRECTIVES);
+        if (resources.isEmpty() || directives == null) {
+            return Optional.empty();
+        }
+        if (!resources.get().limitsMemory()) {
+            return Optional.of(0.0);
+        }
+        long maxmemory = Optional.ofNullable(
+                        Directives.parse(directives).values().get(MAXMEMORY))
+                .flatMap(MemorySize::parseBytes)
+                .orElse(0L);
+        return Optional.of(maxmemory / (double) Math.max(1, resources.get().memoryBytes()));
     }
 }

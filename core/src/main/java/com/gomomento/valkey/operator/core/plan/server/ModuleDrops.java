@@ -63,13 +63,14 @@ public final class ModuleDrops {
         for (PodView pod : holders) {
             dropped.addAll(dropped(ServerConfig.modules(pod), loaded(observation.report(pod.name())), wanted));
         }
-        before.filter(_ -> holders.isEmpty() && declaration.details().storage().isPresent())
-                .ifPresent(old -> dropped.addAll(dropped(
-                        ModuleLine.in(old.server().directives()).stream()
-                                .filter(line -> line.name().isPresent())
-                                .toList(),
-                        Optional.empty(),
-                        wanted)));
+        if (before.isPresent()
+                && holders.isEmpty()
+                && declaration.details().storage().isPresent()) {
+            List<ModuleLine> named = ModuleLine.in(before.get().server().directives()).stream()
+                    .filter(line -> line.name().isPresent())
+                    .toList();
+            dropped.addAll(dropped(named, Optional.empty(), wanted));
+        }
         Set<String> allowed = allowed(declaration);
         // While a primary is silent, only the path of its loadmodule is known, and the annotation has the name.
         if (dropped.stream().allMatch(name -> allowed.contains(name) || (name.contains("/") && !allowed.isEmpty()))) {

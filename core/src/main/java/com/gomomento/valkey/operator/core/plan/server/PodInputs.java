@@ -76,9 +76,9 @@ public record PodInputs(
                 directives,
                 directivesForNew,
                 accessFile,
-                accessFile
-                        .filter(_ -> cluster.access().users().isEmpty())
-                        .map(file -> file.fingerprint().hex()),
+                cluster.access().users().isEmpty()
+                        ? accessFile.map(file -> file.fingerprint().hex())
+                        : Optional.empty(),
                 Fingerprint.of(templates.fingerprint().hex(), templates.origin().hex(), directivesForNew),
                 cluster.kubernetes().surroundings(),
                 declaration.restartAt().filter(cluster.now()::isAfter),

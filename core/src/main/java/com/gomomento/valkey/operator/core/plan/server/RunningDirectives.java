@@ -163,7 +163,7 @@ public final class RunningDirectives {
     private Running running(Optional<Directives> directives) {
         boolean there = directives.filter(target::equals).isPresent();
         return new Running(
-                directives, there, directives.filter(_ -> !there).flatMap(now -> now.changeTo(target.values())));
+                directives, there, there ? Optional.empty() : directives.flatMap(now -> now.changeTo(target.values())));
     }
 
     /** Returns the names of directives that the server reports differently than when its pod's note was written. */

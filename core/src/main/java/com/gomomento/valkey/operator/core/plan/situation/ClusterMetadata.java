@@ -55,13 +55,18 @@ public final class ClusterMetadata {
 
     /** Returns a sentence for each of the operator's labels and annotations whose value can't be read. */
     public List<String> faults() {
-        Optional<String> ofRestart = annotation(ClusterDeclaration.RESTART)
-                .filter(_ -> cluster.restartAt().isEmpty())
+        return Stream.concat(RolloutOrder.fault(cluster).stream(), restartFault().stream())
+                .toList();
+    }
+
+    private Optional<String> restartFault() {
+        if (cluster.restartAt().isPresent()) {
+            return Optional.empty();
+        }
+        return annotation(ClusterDeclaration.RESTART)
                 .map(value -> "annotation " + ClusterDeclaration.RESTART + " is '"
                         + value.substring(0, Math.min(SHOWN, value.length()))
                         + "', allowed is a time such as 2026-12-01T03:00:00Z");
-        return Stream.concat(RolloutOrder.fault(cluster).stream(), ofRestart.stream())
-                .toList();
     }
 
     /** Returns what a stored spec means for this cluster. */

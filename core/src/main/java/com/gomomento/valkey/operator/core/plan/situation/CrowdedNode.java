@@ -109,10 +109,13 @@ public final class CrowdedNode {
         String note = situation.now().getEpochSecond() + " " + among;
         Stream<Move> ofCopies =
                 together().map(shard -> new Move(mover(shard), machines(shard.live().stream()), copiesOf(shard), note));
-        Stream<Move> ofPrimaries = fullest().filter(_ -> usable.size() * spare() >= all).stream()
-                .flatMap(machine -> situation.shards().values().stream()
-                        .filter(shard -> shard.owner().flatMap(Member::machine).equals(Optional.of(machine)))
-                        .map(shard -> new Move(mover(shard), full(), primariesOn(machine), note)));
+        Optional<String> fullest = fullest();
+        Stream<Move> ofPrimaries = Stream.empty();
+        if (fullest.isPresent() && usable.size() * spare() >= all) {
+            ofPrimaries = situation.shards().values().stream()
+                    .filter(shard -> shard.owner().flatMap(Member::machine).equals(fullest))
+                    .map(shard -> new Move(mover(shard), full(), primariesOn(fullest.get()), note));
+        }
         return Stream.concat(ofCopies, ofPrimaries)
                 .filter(move -> !move.avoids().containsAll(usable))
                 .findFirst();

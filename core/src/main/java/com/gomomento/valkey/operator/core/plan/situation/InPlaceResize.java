@@ -25,11 +25,13 @@ public final class InPlaceResize {
 
     /** Returns why a member that differs only in CPU and memory can't get them in place, in Kubernetes' words. */
     public static Optional<String> refusal(Member member, Situation situation) {
-        return member.pod()
-                .filter(_ -> differsInSizeOnly(member, situation))
-                .flatMap(pod -> refusal(pod, situation)
-                        .or(() -> keepsMemory(member, pod, situation))
-                        .or(() -> hasMore(pod, situation)));
+        if (member.pod().isEmpty() || !differsInSizeOnly(member, situation)) {
+            return Optional.empty();
+        }
+        PodView pod = member.pod().get();
+        return refusal(pod, situation)
+                .or(() -> keepsMemory(member, pod, situation))
+                .or(() -> hasMore(pod, situation));
     }
 
     /** Returns a refusal if the process stays too large after evictions. Fragmentation keeps most of the memory of the removed keys in use. */

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import java.util.Optional;
 
 /** How far a member has come: joining, active or leaving. */
 public final class MemberLifecycle {
@@ -38,9 +39,9 @@ public final class MemberLifecycle {
 
     private static boolean joined(Member member, Situation situation) {
         Shard shard = situation.shardOf(member);
-        return shard.lead()
-                .filter(_ -> situation.complete() || shard.owner().isPresent())
-                .filter(lead -> ViewAgreement.acceptedByAll(member, lead, situation))
-                .isPresent();
+        Optional<Member> lead = shard.lead();
+        return lead.isPresent()
+                && (situation.complete() || shard.owner().isPresent())
+                && ViewAgreement.acceptedByAll(member, lead.get(), situation);
     }
 }

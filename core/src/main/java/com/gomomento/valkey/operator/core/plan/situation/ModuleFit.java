@@ -86,19 +86,24 @@ public final class ModuleFit {
         if (owner.outlivesPod()) {
             return Optional.empty();
         }
-        Optional<String> module = unloaded(member)
-                // Once the user has corrected the list, the member will never get that module, and is judged by what it
-                // has.
-                .filter(_ -> noted(member)
-                        .equals(ModuleLine.in(situation.spec().server().directives())))
-                .filter(_ -> !noted(member).equals(noted(owner)))
-                .or(() -> stillNeeded(member, owner, situation));
+        Optional<String> module = stillToLoad(member, owner, situation).or(() -> stillNeeded(member, owner, situation));
         if (module.isPresent()) {
             return Optional.of(member.name() + " has the module " + module.get());
         }
         return !mayLackCommands(member, owner, situation) || isStrict(member)
                 ? Optional.empty()
                 : Optional.of(member.name() + " runs with " + ServerConfig.ON_FAILED_COMMAND + " " + STRICT);
+    }
+
+    private static Optional<String> stillToLoad(Member member, Member owner, Situation situation) {
+        Optional<String> module = unloaded(member);
+        if (module.isEmpty() || noted(member).equals(noted(owner))) {
+            return Optional.empty();
+        }
+        // Once the user has corrected the list, the member will never get that module, and is judged by what it has.
+        boolean isListed =
+                noted(member).equals(ModuleLine.in(situation.spec().server().directives()));
+        return isListed ? module : Optional.empty();
     }
 
     /** True if a live member ends at the first command of its primary that fails. */

@@ -47,14 +47,13 @@ public final class ResizeTries {
     /** Returns why the kubelet does not give a pod the size in its spec, if it has refused or has taken too long. */
     public static Optional<String> stuck(PodView pod, Situation situation) {
         return pod.sizing().filter(sizing -> !sizing.settled()).flatMap(sizing -> {
-            boolean late = !waitsSince(pod, situation).plus(PATIENCE).isAfter(situation.now());
-            return sizing.delay()
-                    .filter(delay ->
-                            delay.refused() || (late && !delay.message().isEmpty()))
+            if (waitsSince(pod, situation).plus(PATIENCE).isAfter(situation.now())) {
+                return sizing.delay().filter(Delay::refused).map(Delay::message);
+            }
+            return Optional.of(sizing.delay()
+                    .filter(delay -> delay.refused() || !delay.message().isEmpty())
                     .map(Delay::message)
-                    .or(() -> Optional.of(
-                                    "its kubelet has not applied the new size within " + PATIENCE.toSeconds() + " s")
-                            .filter(_ -> late));
+                    .orElse("its kubelet has not applied the new size within " + PATIENCE.toSeconds() + " s"));
         });
     }
 

@@ -191,8 +191,11 @@ public record Situation(
 
     /** Returns the owner of a shard's slots. A new shard has none yet, so its lead counts, if other shards serve all slots. */
     public Optional<Member> primaryOf(Shard shard) {
-        return shard.owner()
-                .or(() -> shard.lead().filter(_ -> cluster.servedSlots().equals(SlotSet.ALL)));
+        Optional<Member> owner = shard.owner();
+        if (owner.isPresent()) {
+            return owner;
+        }
+        return cluster.servedSlots().equals(SlotSet.ALL) ? shard.lead() : Optional.empty();
     }
 
     /** True if a member's server can't start: Kubernetes refused to create its pod, or says why the pod does not start. */

@@ -95,13 +95,15 @@ public final class SlowSyncs {
         Optional<Sync> before = noted(replica, primary, situation);
         if (replica.inSync()) {
             Instant since = before.flatMap(Sync::inSyncSince).orElse(situation.now());
-            return before.filter(_ -> since.plus(PROVEN).isAfter(situation.now()))
-                    .map(sync -> new Sync(sync.triedSince(), Optional.of(since)));
+            if (!since.plus(PROVEN).isAfter(situation.now())) {
+                return Optional.empty();
+            }
+            return before.map(sync -> new Sync(sync.triedSince(), Optional.of(since)));
         }
-        return before.map(Sync::triedSince)
-                .or(() -> Optional.of(situation.now())
-                        .filter(_ -> replica.follows().equals(primary.nodeId())))
-                .map(since -> new Sync(since, Optional.empty()));
+        if (before.isEmpty() && !replica.follows().equals(primary.nodeId())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Sync(before.map(Sync::triedSince).orElse(situation.now()), Optional.empty()));
     }
 
     private static Stream<Member> replicas(Member primary, Situation situation) {

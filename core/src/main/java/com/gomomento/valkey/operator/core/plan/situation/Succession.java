@@ -95,8 +95,10 @@ public final class Succession {
      * data.
      */
     public static Optional<ShardId> copiedFrom(Member member, Situation situation) {
+        if (member.follows().isEmpty() || !mayInherit(member, situation)) {
+            return Optional.empty();
+        }
         return member.follows()
-                .filter(id -> mayInherit(member, situation))
                 .flatMap(situation::lost)
                 .map(Member::shard)
                 .filter(shard -> !shard.equals(member.shard()));

@@ -93,11 +93,8 @@ public final class RebalanceRule implements Rule.Change {
         if (distribution.moves().isEmpty()) {
             draft.resharding().noteBegunByOthers();
         }
-        Optional<String> obstacle = situation.complete()
-                ? MoverWaits.obstacleToMove(situation)
-                        .filter(_ -> forMover.isEmpty())
-                        .or(() -> startAll(distribution, holders, situation, draft))
-                : Optional.of("every slot has an owner");
+        Optional<String> obstacle = obstacleToMove(forMover.isPresent(), situation)
+                .or(() -> startAll(distribution, holders, situation, draft));
         boolean underWay = situation.slotsMove() || draft.beginsMove();
         String progress = "resharding to " + Count.of(situation.spec().shards(), "shard") + ", "
                 + count(remaining, situation, draft);
@@ -112,6 +109,13 @@ public final class RebalanceRule implements Rule.Change {
             draft.resharding().noteProgress(progress);
         }
         draft.wakeWithin(!flowing && situation.isStuck() ? BLOCKED_POLL : POLL);
+    }
+
+    private static Optional<String> obstacleToMove(boolean forMover, Situation situation) {
+        if (!situation.complete()) {
+            return Optional.of("every slot has an owner");
+        }
+        return forMover ? Optional.empty() : MoverWaits.obstacleToMove(situation);
     }
 
     /**

@@ -65,12 +65,14 @@ final class BackupHealth {
 
     /** Returns when the next backup is due. A past time stays until its backup exists, or until another backup waits or runs in its place. */
     private static Optional<Instant> next(Optional<Instant> before, BackupView view, Situation situation, Draft draft) {
+        if (!situation.hasBeenActive() || draft.fill().isBootstrapping()) {
+            return Optional.empty();
+        }
         ClusterMetadata cluster = situation.metadata();
         return situation
                 .spec()
                 .backup()
                 .flatMap(BackupSpec::schedule)
-                .filter(_ -> situation.hasBeenActive() && !draft.fill().isBootstrapping())
                 .flatMap(schedule -> before.filter(due ->
                                 !due.isAfter(situation.now()) && view.current().isEmpty())
                         .filter(due -> {
@@ -83,16 +85,20 @@ final class BackupHealth {
 
     static Optional<ClusterStatus.Condition> condition(Optional<BackupSummary> summary, Situation situation) {
         Optional<BackupView> view = situation.cluster().kubernetes().details().backups();
-        return situation
-                .spec()
-                .backup()
-                .flatMap(spec -> spec.fault()
-                        .or(() -> Optional.of(BackupView.UNREADABLE).filter(_ -> view.isEmpty()))
-                        .map(sentence -> failing("Misconfigured", sentence))
-                        .or(() -> failed(situation).map(sentence -> failing("Failed", sentence)))
-                        .or(() -> overdue(spec, view.orElseThrow(), situation.now())
-                                .or(() -> summary.flatMap(BackupSummary::next).flatMap(due -> missed(due, situation)))
-                                .map(sentence -> failing("Overdue", sentence))));
+        if (situation.spec().backup().isEmpty()) {
+            return Optional.empty();
+        }
+        BackupSpec spec = situation.spec().backup().get();
+        if (spec.fault().isPresent() || view.isEmpty()) {
+            return Optional.of(failing("Misconfigured", spec.fault().orElse(BackupView.UNREADABLE)));
+        }
+        Optional<String> failure = failed(situation);
+        if (failure.isPresent()) {
+            return Optional.of(failing("Failed", failure.get()));
+        }
+        return overdue(spec, view.get(), situation.now())
+                .or(() -> summary.flatMap(BackupSummary::next).flatMap(due -> missed(due, situation)))
+                .map(sentence -> failing("Overdue", sentence));
     }
 
     /** Returns the condition {@code KeysDropped}, until the user has answered it. A loss that the operator has reported needs no second warning. */

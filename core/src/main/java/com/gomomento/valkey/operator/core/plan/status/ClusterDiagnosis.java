@@ -98,10 +98,12 @@ final class ClusterDiagnosis {
         for (Shard shard : situation.shards().values()) {
             Optional<Ledger.Crashes> crashing =
                     shard.wanted() ? situation.deaths().crashing(shard.id()) : Optional.empty();
-            crashing.filter(_ -> shard.members().stream()
+            if (crashing.isPresent()
+                    && shard.members().stream()
                             .anyMatch(member ->
-                                    !member.live() || !situation.inputs().isUpToDate(member)))
-                    .ifPresent(crashes -> tellCrash(shard, crashes, situation, draft));
+                                    !member.live() || !situation.inputs().isUpToDate(member))) {
+                tellCrash(shard, crashing.get(), situation, draft);
+            }
         }
     }
 
@@ -141,7 +143,10 @@ final class ClusterDiagnosis {
     }
 
     private static void tellClosedPort(Situation situation, Draft draft) {
-        situation.busPorts().worst().filter(_ -> !situation.spec().paused()).ifPresent(closed -> {
+        if (situation.spec().paused()) {
+            return;
+        }
+        situation.busPorts().worst().ifPresent(closed -> {
             ValkeyAction.Peer peer = closed.member().asPeer();
             draft.because(
                     Reason.Kind.BLOCKED,

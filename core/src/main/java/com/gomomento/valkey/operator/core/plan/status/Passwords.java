@@ -62,17 +62,23 @@ final class Passwords {
     private static Optional<String> advice(AclUser user, boolean certificates) {
         return switch (user.login()) {
             case DISABLED -> Optional.empty();
-            case NO_PASSWORD ->
-                Optional.of("user '" + user.username()
-                                + "' has noPassword but no permissions, so it may run no command; give it permissions")
-                        .filter(_ -> user.rules().isEmpty());
-            // A certificate can name the user default, but a spec lists it for clients that don't log in.
-            case CREDENTIALS ->
-                Optional.of(
-                                "user '" + user.username()
-                                        + "' has no password, so nobody can log in as it; give it a password, or set noPassword: true or enabled: false")
-                        .filter(_ -> user.passwordHashes().isEmpty()
-                                && (!certificates || user.username().equals(Account.DEFAULT)));
+            case NO_PASSWORD -> {
+                if (!user.rules().isEmpty()) {
+                    yield Optional.empty();
+                }
+                yield Optional.of("user '" + user.username()
+                        + "' has noPassword but no permissions, so it may run no command; give it permissions");
+            }
+            case CREDENTIALS -> {
+                // A certificate can name the user default, but a spec lists it for clients that don't log in.
+                boolean byCertificate = certificates && !user.username().equals(Account.DEFAULT);
+                if (byCertificate || !user.passwordHashes().isEmpty()) {
+                    yield Optional.empty();
+                }
+                yield Optional.of(
+                        "user '" + user.username()
+                                + "' has no password, so nobody can log in as it; give it a password, or set noPassword: true or enabled: false");
+            }
         };
     }
 

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.status;
 
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
+import com.gomomento.valkey.operator.core.observe.PodView.Sizing;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus.Condition;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -60,18 +61,23 @@ final class SizeConditions {
 
     private static Optional<String> notResized(Member member, PodLimits limits, Situation situation) {
         PodView pod = member.pod().orElseThrow();
-        return pod.sizing()
-                .flatMap(sizing -> ResizeTries.stuck(pod, situation)
-                        .map(why -> "pod " + pod.name() + " still has " + words(sizing.inForce()) + " instead of "
-                                + words(sizing.asked()) + ": " + why)
-                        .or(() -> Optional.of(
-                                        "pod " + pod.name() + " keeps "
-                                                + amount(sizing.inForce().memoryBytes())
-                                                + " of memory from a full sync until it is replaced, because Kubernetes does not take memory back")
-                                .filter(_ -> FullSyncMemory.noted(pod) == 0
-                                        && sizing.settled()
-                                        && sizing.inForce().memoryBytes()
-                                                > limits.own().memoryBytes())));
+        if (pod.sizing().isEmpty()) {
+            return Optional.empty();
+        }
+        Sizing sizing = pod.sizing().get();
+        Optional<String> stuck = ResizeTries.stuck(pod, situation);
+        if (stuck.isPresent()) {
+            return Optional.of("pod " + pod.name() + " still has " + words(sizing.inForce()) + " instead of "
+                    + words(sizing.asked()) + ": " + stuck.get());
+        }
+        long bytes = sizing.inForce().memoryBytes();
+        if (FullSyncMemory.noted(pod) == 0
+                && sizing.settled()
+                && bytes > limits.own().memoryBytes()) {
+            return Optional.of("pod " + pod.name() + " keeps " + amount(bytes)
+                    + " of memory from a full sync until it is replaced, because Kubernetes does not take memory back");
+        }
+        return Optional.empty();
     }
 
     /** Returns why servers don't run with the user's {@code maxmemory}, if a pod is too small for it. */

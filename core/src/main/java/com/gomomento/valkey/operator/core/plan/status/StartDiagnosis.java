@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.port.Journal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -46,17 +47,16 @@ final class StartDiagnosis {
     private static Optional<Reason> cause(Member member, Situation situation, Draft draft) {
         PodView pod = member.pod().orElseThrow();
         if (pod.trouble().isEmpty()) {
-            return pod.machine()
-                    .filter(_ -> pod.phase() == PodView.Phase.PENDING
-                            && situation
-                                    .missing()
-                                    .unreachedSince(member)
-                                    .plus(STARTING)
-                                    .isBefore(situation.now()))
-                    .map(_ -> new Reason(
-                            Reason.Kind.PROGRESS,
-                            "has not started yet; kubectl describe pod shows whether " + pod.image()
-                                    + " is being pulled"));
+            if (pod.machine().isEmpty() || pod.phase() != PodView.Phase.PENDING) {
+                return Optional.empty();
+            }
+            Instant late = situation.missing().unreachedSince(member).plus(STARTING);
+            if (!late.isBefore(situation.now())) {
+                return Optional.empty();
+            }
+            return Optional.of(new Reason(
+                    Reason.Kind.PROGRESS,
+                    "has not started yet; kubectl describe pod shows whether " + pod.image() + " is being pulled"));
         }
         Optional<String> words = switch (pod.trouble().get()) {
             case PodView.Unschedulable(String message) -> {
@@ -74,13 +74,10 @@ final class StartDiagnosis {
                 }
                 yield Optional.of("cannot be scheduled: " + missingLabels(situation) + message);
             }
-            case PodView.Unclaimed(String message) ->
-                Optional.of("cannot start: " + message)
-                        .filter(_ -> situation
-                                .missing()
-                                .silentSince(member)
-                                .plus(CLAIMING)
-                                .isBefore(situation.now()));
+            case PodView.Unclaimed(String message) -> {
+                Instant late = situation.missing().silentSince(member).plus(CLAIMING);
+                yield late.isBefore(situation.now()) ? Optional.of("cannot start: " + message) : Optional.empty();
+            }
             case PodView.Waiting(String reason, String message) ->
                 Optional.of("cannot start: " + reason + (message.isBlank() ? "" : ": " + message));
         };

@@ -54,11 +54,11 @@ public final class TimeLeft {
             return Map.of();
         }
         int left = draft.resharding().slotsLeft().getAsInt();
-        return beginning(situation)
-                .filter(begun -> begun.slotsLeft() >= left)
-                .or(() -> Optional.of(new Beginning(left, situation.now())).filter(_ -> moving))
-                .map(begun -> Map.of(situation.spec().shards(), begun))
-                .orElse(Map.of());
+        Optional<Beginning> begun = beginning(situation).filter(earlier -> earlier.slotsLeft() >= left);
+        if (begun.isEmpty() && !moving) {
+            return Map.of();
+        }
+        return Map.of(situation.spec().shards(), begun.orElseGet(() -> new Beginning(left, situation.now())));
     }
 
     private static Optional<Beginning> beginning(Situation situation) {

@@ -68,9 +68,10 @@ final class LastPod {
         if (situation.inputs().hasCurrentTemplate(member)) {
             return Optional.of(PlacementNote.text(situation.spec().placement()));
         }
-        return member.pod()
-                .filter(_ -> member.start().isEmpty())
-                .map(pod -> pod.annotations().getOrDefault(Markers.PLACEMENT, ""));
+        if (member.start().isPresent()) {
+            return Optional.empty();
+        }
+        return member.pod().map(pod -> pod.annotations().getOrDefault(Markers.PLACEMENT, ""));
     }
 
     /** Notes where a volume was read, because that pod is gone by the time that the server's pod is scheduled. */

@@ -52,9 +52,11 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
         ServerVersion runs = writer.filter(
                         version -> reader.patch() == 0 && version.release().equals(reader.release()))
                 .orElse(reader);
-        return Optional.of("volume " + volume.name() + " has transactions, and Valkey " + runs
-                        + " duplicates keys when it loads them; use a ValkeyImage of 9.0.2 or newer")
-                .filter(_ -> reading.hasTransactions() && LoadDirectives.duplicatesKeys(spec, runs));
+        if (reading.hasTransactions() && LoadDirectives.duplicatesKeys(spec, runs)) {
+            return Optional.of("volume " + volume.name() + " has transactions, and Valkey " + runs
+                    + " duplicates keys when it loads them; use a ValkeyImage of 9.0.2 or newer");
+        }
+        return Optional.empty();
     }
 
     /** True if the user lets the shard start from this volume although data is lost by that. */
@@ -92,12 +94,14 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
 
     /** Returns why a server that has loaded must not serve, because it would evict keys at once. */
     Optional<String> lackOfMemory(Member member, Reachable server) {
+        if (!wouldEvict(member, server) || isAccepted(volume, situation)) {
+            return Optional.empty();
+        }
         return Optional.of("its data needs "
-                        + MemoryFit.mebibytes(server.memory().usedBytes()) + ", and it would evict keys down to "
-                        + MemoryFit.mebibytes(room(member, server, situation))
-                        + "; raise resources.memory or maxmemory, or "
-                        + offer("and evict them"))
-                .filter(_ -> wouldEvict(member, server) && !isAccepted(volume, situation));
+                + MemoryFit.mebibytes(server.memory().usedBytes()) + ", and it would evict keys down to "
+                + MemoryFit.mebibytes(room(member, server, situation))
+                + "; raise resources.memory or maxmemory, or "
+                + offer("and evict them"));
     }
 
     /** Reports what a load has lost. Returns what has to happen before the server joins, as a clause. */

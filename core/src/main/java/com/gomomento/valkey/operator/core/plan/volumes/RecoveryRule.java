@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
+import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
 import java.time.Duration;
@@ -177,19 +178,7 @@ public final class RecoveryRule implements Rule.Repair {
         Shard shard = situation.shards().getOrDefault(outage.shard(), Shard.empty(outage.shard()));
         StartSpec spec = new StartSpec(outage.best().orElseThrow().volume(), situation);
         LoadCheck load = new LoadCheck(spec.volume(), situation, draft);
-        boolean isAcceptedJustNow = load.hasFailedAtACommand() && LoadCheck.isAccepted(spec.volume(), situation);
-        Optional<String> obstacle = Optional.of("the ConfigMap and the Secrets exist")
-                .filter(_ -> !situation.podsCanStart())
-                .or(() -> Optional.of("the back-off after its last crash is over")
-                        .filter(_ -> !isAcceptedJustNow && NewMembers.mustWait(shard, situation, draft)))
-                .or(() -> Optional.of("no replica tries to reach a dead primary any more")
-                        .filter(_ -> NewMembers.addressIsWatched(situation, draft)))
-                .or(() -> Optional.of("the PersistentVolumeClaims say which was the last primary's")
-                        .filter(_ -> StrayVolumes.lacksNote(outage, start)
-                                || outage.own().stream()
-                                        .anyMatch(candidate -> PrimaryEndpointSlice.correction(
-                                                        candidate.volume(), situation)
-                                                .isPresent())));
+        Optional<String> obstacle = obstacleToStart(outage, start, shard, load, situation, draft);
         draft.because(
                 Reason.Kind.UNSERVED,
                 "starting shard " + shard.id().index() + " from volume " + start.volume() + spec.words(),
@@ -197,6 +186,28 @@ public final class RecoveryRule implements Rule.Repair {
         if (obstacle.isEmpty()) {
             draft.act(spec.member(newMember(shard, chosen, situation), start));
         }
+    }
+
+    private static Optional<String> obstacleToStart(
+            Outage outage, Start start, Shard shard, LoadCheck load, Situation situation, Draft draft) {
+        if (!situation.podsCanStart()) {
+            return Optional.of("the ConfigMap and the Secrets exist");
+        }
+        Volume volume = outage.best().orElseThrow().volume();
+        boolean isAcceptedJustNow = load.hasFailedAtACommand() && LoadCheck.isAccepted(volume, situation);
+        if (!isAcceptedJustNow && NewMembers.mustWait(shard, situation, draft)) {
+            return Optional.of("the back-off after its last crash is over");
+        }
+        if (NewMembers.addressIsWatched(situation, draft)) {
+            return Optional.of("no replica tries to reach a dead primary any more");
+        }
+        if (StrayVolumes.lacksNote(outage, start)
+                || outage.own().stream()
+                        .anyMatch(candidate -> PrimaryEndpointSlice.correction(candidate.volume(), situation)
+                                .isPresent())) {
+            return Optional.of("the PersistentVolumeClaims say which was the last primary's");
+        }
+        return Optional.empty();
     }
 
     private static KubernetesAction.CreateMember newMember(Shard shard, Set<NodeName> chosen, Situation situation) {

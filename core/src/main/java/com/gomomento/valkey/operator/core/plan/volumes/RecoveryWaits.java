@@ -88,8 +88,11 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
         if (offer.isPresent()) {
             return true;
         }
+        if (awaited.isEmpty()) {
+            return false;
+        }
         boolean slow = awaited.stream().anyMatch(candidate -> VolumeReaders.isSlow(candidate.volume(), situation));
-        return because(Optional.of(READING + (slow ? ATTACHING : "")).filter(_ -> !awaited.isEmpty()));
+        return because(Optional.of(READING + (slow ? ATTACHING : "")));
     }
 
     private Optional<String> whyAwaited(CandidateVolume candidate) {

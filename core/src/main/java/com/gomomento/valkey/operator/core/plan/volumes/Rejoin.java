@@ -98,12 +98,17 @@ final class Rejoin {
     /** Returns the end of a sentence with the command that gives the volume up. It is empty while the operator has a better way. */
     private static Optional<String> offer(
             Member member, Volume volume, Outage outage, SkippedVolumes skipped, Situation situation) {
-        Optional<String> trouble = member.machine()
-                .filter(_ -> situation.isOnUnreadyMachine(member))
-                .map(name -> ", whose Kubernetes node " + name + " is not ready")
-                .or(() -> Optional.of(", which cannot start")
-                        .filter(_ -> member.blocked() && !new StartSpec(volume, situation).hasFallback()));
-        return trouble.filter(_ -> situation.isStuck()).map(words -> words + "; " + skipped.offer(volume, outage));
+        if (!situation.isStuck()) {
+            return Optional.empty();
+        }
+        if (member.machine().isPresent() && situation.isOnUnreadyMachine(member)) {
+            return Optional.of(", whose Kubernetes node " + member.machine().get() + " is not ready; "
+                    + skipped.offer(volume, outage));
+        }
+        if (member.blocked() && !new StartSpec(volume, situation).hasFallback()) {
+            return Optional.of(", which cannot start; " + skipped.offer(volume, outage));
+        }
+        return Optional.empty();
     }
 
     /** True if a server lacks data of its volume, or would lose some at once. It is then replaced, or held back. */

@@ -186,12 +186,14 @@ record RoomForRecovery(Situation situation, Draft draft) {
         if (!awaited.isEmpty()) {
             return awaited.stream().flatMap(this::lacksToRead);
         }
-        return outage.best().stream()
-                .filter(_ -> refusals(outage, situation).anyMatch(Quotas::lackRoomForPod))
-                .map(best -> new Lack(
-                        best.volume(),
-                        Optional.empty(),
-                        refusalOfStart(outage, situation).isPresent()));
+        Optional<CandidateVolume> best = outage.best();
+        if (best.isEmpty() || refusals(outage, situation).noneMatch(Quotas::lackRoomForPod)) {
+            return Stream.empty();
+        }
+        return Stream.of(new Lack(
+                best.get().volume(),
+                Optional.empty(),
+                refusalOfStart(outage, situation).isPresent()));
     }
 
     private Stream<Lack> lacksToRead(Volume volume) {
@@ -207,9 +209,10 @@ record RoomForRecovery(Situation situation, Draft draft) {
     }
 
     private Stream<Lack> crowded(Volume volume, String words, Instant since) {
-        return LastPod.machine(volume, situation)
-                .filter(_ -> CROWDED.matcher(words).find())
-                .stream()
+        if (!CROWDED.matcher(words).find()) {
+            return Stream.empty();
+        }
+        return LastPod.machine(volume, situation).stream()
                 .map(machine -> new Lack(
                         volume, Optional.of(machine), since.plus(PATIENCE).isBefore(situation.now())));
     }

@@ -246,12 +246,11 @@ final class StartSlots {
         Reading reading = best.reading().orElseThrow();
         // The other end of a move knows the server by its id. Any other server gets a new one, because peers may have
         // forgotten the old. With its id it would keep its shard id, which a live successor has, too.
-        NodeId id = best.position()
-                .filter(_ -> !open.isEmpty() && successors.isEmpty())
-                .map(Position::id)
-                .orElseGet(() -> new NodeId(
+        NodeId id = best.position().isPresent() && !open.isEmpty() && successors.isEmpty()
+                ? best.position().get().id()
+                : new NodeId(
                         Fingerprint.sha256Hex((best.volume().uid() + reading.stamp()).getBytes(StandardCharsets.UTF_8))
-                                .substring(0, 40)));
+                                .substring(0, 40));
         return Optional.of(new Start(
                 best.volume().name(),
                 reading.stamp(),

@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds volumes with the data of another shard. Somebody had their server follow that shard, and all servers ended before the
@@ -36,13 +37,16 @@ final class StrayVolumes {
      * stray and has been promoted, or has come from a {@link PartialFailover}. The shard then needs a second primary, until the slots have moved.
      */
     static boolean isDisplaced(Volume volume, Situation situation) {
-        return VolumeNotes.has(volume, VolumeNotes.COMPLETE)
-                && VolumeNotesRule.owner(volume, situation).isPresent()
-                && PartialFailover.remainder(volume, situation)
-                        .or(() -> VolumeNotes.position(volume)
-                                .filter(_ -> VolumeNotes.standing(volume) == VolumeNotes.Standing.CURRENT))
-                        .filter(position -> position.role() == Role.PRIMARY && isAbandoned(position.slots(), situation))
-                        .isPresent();
+        if (!VolumeNotes.has(volume, VolumeNotes.COMPLETE)
+                || VolumeNotesRule.owner(volume, situation).isEmpty()) {
+            return false;
+        }
+        Optional<Position> led = PartialFailover.remainder(volume, situation);
+        if (led.isEmpty() && VolumeNotes.standing(volume) == VolumeNotes.Standing.CURRENT) {
+            led = VolumeNotes.position(volume);
+        }
+        return led.filter(position -> position.role() == Role.PRIMARY && isAbandoned(position.slots(), situation))
+                .isPresent();
     }
 
     /** Returns the volumes of the primaries that have served other slots beside the server of the best volume. They start after it. */

@@ -141,9 +141,12 @@ public final class VolumeNotesRule implements Rule.Repair {
 
     /** Returns the role, epoch and slots of a live member. A member that is neither lead nor replica counts as a replica without a primary. */
     static Position position(Member member, boolean leads) {
-        Optional<MemberBelief> primary = member.follows().isPresent()
-                ? member.follows().flatMap(member.answer().orElseThrow().view()::of)
-                : member.self().filter(_ -> leads);
+        Optional<MemberBelief> primary = Optional.empty();
+        if (member.follows().isPresent()) {
+            primary = member.answer().orElseThrow().view().of(member.follows().get());
+        } else if (leads) {
+            primary = member.self();
+        }
         return new Position(
                 member.liveId(),
                 leads && member.follows().isEmpty() ? Role.PRIMARY : Role.REPLICA,

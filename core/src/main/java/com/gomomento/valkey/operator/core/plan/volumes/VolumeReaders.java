@@ -121,11 +121,13 @@ final class VolumeReaders {
                                 + member.machine()
                                         .map(name -> "; bring Kubernetes node " + name + " back if you can")
                                         .orElse("")));
-        return inUse.filter(_ -> situation.isStuck())
-                .or(() -> current(volume, situation)
-                        .filter(reader -> !isToBeRepeated(reader, candidate, situation))
-                        .flatMap(reader -> trouble(reader, situation))
-                        .map(words -> "pod " + VolumeReader.nameOf(volume.name()) + " " + words));
+        if (inUse.isPresent() && situation.isStuck()) {
+            return inUse;
+        }
+        return current(volume, situation)
+                .filter(reader -> !isToBeRepeated(reader, candidate, situation))
+                .flatMap(reader -> trouble(reader, situation))
+                .map(words -> "pod " + VolumeReader.nameOf(volume.name()) + " " + words);
     }
 
     /** Returns what is wrong with a pod that has no reading, as the rest of a sentence about it. */

@@ -49,10 +49,9 @@ public final class AccessStep {
         AccessLedger known = ledger.access();
         Optional<UsersStep> users =
                 context.valkey().users().map(port -> new UsersStep(context, port, facts, gate, findings, known));
-        Optional<TlsStep> tls = context.valkey()
-                .tls()
-                .filter(_ -> declaration.tlsSecret().isPresent())
-                .map(port -> new TlsStep(context, port, facts, gate, findings, known));
+        Optional<TlsStep> tls = declaration.tlsSecret().isEmpty()
+                ? Optional.empty()
+                : context.valkey().tls().map(port -> new TlsStep(context, port, facts, gate, findings, known));
         // Nothing of an invalid edit takes effect. A broken TLS Secret alone must not keep a password from being
         // revoked.
         boolean faulty = SpecInForce.hasFaultyEdit(
@@ -63,7 +62,7 @@ public final class AccessStep {
                 : Optional.empty();
         Optional<AccessReport.Users> ofUsers = users.map(step -> step.run(spec, secrets));
         ClusterDeclaration inForce =
-                facts.stored().filter(_ -> faulty || findings.refusesInput()).orElse(declaration);
+                faulty || findings.refusesInput() ? facts.stored().orElse(declaration) : declaration;
         Optional<AccessReport.Certificates> ofTls = tls.map(step -> step.run(inForce, secrets));
         ofUsers.ifPresent(report -> kubernetes
                 .passwords()

@@ -46,7 +46,9 @@ record UserChoice(List<String> clients, boolean settled) {
         return switch (wanted) {
             case Accepted(List<String> lines) -> Optional.of(new UserChoice(lines, true));
             case Unjudged _ ->
-                stored.filter(_ -> !isUnreadable(facts, checks)).map(file -> new UserChoice(clients(file), false));
+                isUnreadable(facts, checks)
+                        ? Optional.empty()
+                        : stored.map(file -> new UserChoice(clients(file), false));
             case Unusable _ ->
                 stored.filter(file -> isVouchedFor(file.fingerprint(), facts, checks))
                         .map(file -> new UserChoice(clients(file), true));

@@ -71,9 +71,7 @@ public record Adoption(
     public Optional<Duration> step(ClusterKey key, Instant now) {
         return port.observe(key).flatMap(old -> {
             ClusterDeclaration cluster = old.declaration();
-            Optional<List<ActionResult>> undoing = port.undo()
-                    .filter(_ -> !cluster.deleting() && ChangeGate.isOpen(cluster))
-                    .flatMap(undo -> new AdoptionUndo(undo, kubernetes, valkey).step(old, now));
+            Optional<List<ActionResult>> undoing = undo(old, now);
             if (undoing.isPresent()) {
                 OpenConnections.closeAll(valkey, key);
                 Optional<String> error = undoing.get().stream()
@@ -94,6 +92,13 @@ public record Adoption(
             }
             return old.adopted() ? Optional.empty() : Optional.of(AGAIN);
         });
+    }
+
+    private Optional<List<ActionResult>> undo(AdoptionPort.Cluster old, Instant now) {
+        if (old.declaration().deleting() || !ChangeGate.isOpen(old.declaration())) {
+            return Optional.empty();
+        }
+        return port.undo().flatMap(undo -> new AdoptionUndo(undo, kubernetes, valkey).step(old, now));
     }
 
     private Optional<String> obstacle(ClusterDeclaration cluster, Instant now) {

@@ -53,7 +53,7 @@ record AdoptionUndo(AdoptionPort.Undo port, KubernetesPort kubernetes, ValkeyPor
                 .filter(text -> text.matches("\\d{1,12}"))
                 .map(text -> Instant.ofEpochSecond(Long.parseLong(text)));
         if (!old.adopted()) {
-            return since.filter(_ -> asked).map(_ -> List.of(port.restore(cluster)));
+            return asked && since.isPresent() ? Optional.of(List.of(port.restore(cluster))) : Optional.empty();
         }
         if (asked && kubernetes.observe(cluster.key()) instanceof KubernetesPort.Present present) {
             SortedMap<NodeName, Target> targets = ServerTargets.of(present, now);

@@ -163,8 +163,8 @@ public final class AutoscalingStep {
     private void change(LoadPort.Cluster cluster, Decision.Change change, Findings findings, Instant now) {
         int from = cluster.scale().map(Scale::shards).orElse(cluster.specShards());
         int to = change.shards();
-        if (store(cluster, Optional.of(new Scale(to, Optional.of(now).filter(_ -> to != from), findings)))
-                && to != from) {
+        Optional<Instant> changedAt = to == from ? Optional.empty() : Optional.of(now);
+        if (store(cluster, Optional.of(new Scale(to, changedAt, findings))) && to != from) {
             toldAt.clear();
             String reason = to > from ? "ScaledOut" : "ScaledIn";
             String sentence = "shards go from " + from + " to " + to + " because " + change.why();

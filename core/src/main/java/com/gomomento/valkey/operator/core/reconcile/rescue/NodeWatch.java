@@ -61,7 +61,7 @@ public final class NodeWatch {
                 .anyMatch(spec -> spec.storage().isPresent()
                         && spec.failover().silenceSeconds().isEmpty());
         boolean wanted = policy.isFast() && ChangeGate.isOpen(cluster.declaration());
-        this.inquiries = all.filter(_ -> wanted);
+        this.inquiries = wanted ? all : Optional.empty();
         all.ifPresent(running -> running.leaveIf(
                 key, suspicion -> !wanted || !suspicion.policy().equals(policy) || !suspicion.holdsIn(view)));
     }

@@ -60,7 +60,7 @@ public final class UrgentFailovers {
     public UrgentFailovers(Context context, ClusterDeclaration cluster, Ledger ledger, NodeWatch nodes) {
         this.nodes = nodes;
         this.context = context;
-        this.port = context.valkey().failovers().filter(_ -> ChangeGate.isOpen(cluster));
+        this.port = ChangeGate.isOpen(cluster) ? context.valkey().failovers() : Optional.empty();
         this.ledger = ledger;
     }
 

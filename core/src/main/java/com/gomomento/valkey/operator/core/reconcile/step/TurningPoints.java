@@ -61,8 +61,10 @@ public final class TurningPoints {
 
     /** A new cluster has the Event Formed instead. */
     private static Optional<ClusterEvent> ofAvailability(ClusterStatus before, ClusterStatus after) {
+        if (before.state() == ClusterState.CREATING || before.creating()) {
+            return Optional.empty();
+        }
         return before.condition(ClusterStatus.AVAILABLE)
-                .filter(_ -> before.state() != ClusterState.CREATING && !before.creating())
                 .flatMap(was -> after.condition(ClusterStatus.AVAILABLE).filter(now -> now.holds() != was.holds()))
                 .map(now -> now.holds()
                         ? new ClusterEvent(false, ClusterStatus.AVAILABLE, "clients are served again")
@@ -72,10 +74,12 @@ public final class TurningPoints {
 
     /** Tells the end of a new cluster's restore, or of a refill. */
     private static Optional<ClusterEvent> ofRestore(ClusterStatus before, ClusterStatus after) {
+        if (before.details().fill().filter(Fill::isUnfinished).isEmpty()) {
+            return Optional.empty();
+        }
         return after.details()
                 .fill()
                 .filter(now -> now.user() == MoverUser.RESTORE && now.inPlace().isEmpty() && !now.isUnfinished())
-                .filter(_ -> before.details().fill().filter(Fill::isUnfinished).isPresent())
                 .map(now -> new ClusterEvent(
                         false,
                         "Restored",

@@ -98,13 +98,14 @@ abstract class UsersFixture implements UsersPort {
     @Override
     public SortedMap<String, Ruling> judge(Target server, List<String> permissions) {
         SortedMap<String, Ruling> rulings = new TreeMap<>();
-        permissions.stream()
-                .filter(_ -> judges)
-                .forEach(rules -> rulings.put(
-                        rules,
-                        rules.contains("+" + TYPO)
-                                ? new Ruling.Refused("+" + TYPO, "Unknown command")
-                                : new Ruling.Accepted(rules)));
+        if (!judges) {
+            return rulings;
+        }
+        permissions.forEach(rules -> rulings.put(
+                rules,
+                rules.contains("+" + TYPO)
+                        ? new Ruling.Refused("+" + TYPO, "Unknown command")
+                        : new Ruling.Accepted(rules)));
         return rulings;
     }
 

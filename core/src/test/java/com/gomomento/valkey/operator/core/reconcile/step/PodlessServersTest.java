@@ -152,7 +152,7 @@ class PodlessServersTest {
                 LOST,
                 PodView.builder(LOST, "pod-1", "1", new ShardId(0), PodView.Phase.RUNNING, StepFixture.NOW)
                         .ready(ready)
-                        .deadline(Optional.of(StepFixture.NOW).filter(_ -> terminating))
+                        .deadline(terminating ? Optional.of(StepFixture.NOW) : Optional.empty())
                         .ip(Optional.of("10.0.0.1"))
                         .image("image")
                         .build());
@@ -165,7 +165,7 @@ class PodlessServersTest {
                                 StepFixture.NOW)
                         .values())
                 .extracting(ValkeyPort.Target::mustBe)
-                .containsExactly(Optional.of(ID).filter(_ -> doubted));
+                .containsExactly(doubted ? Optional.of(ID) : Optional.empty());
     }
 
     /** All pods were deleted by force: their successors know nobody. */

@@ -27,10 +27,30 @@
       <groupId>com.gomomento.valkey.operator</groupId>
       <artifactId>valkey-operator-core</artifactId>
     </dependency>
+    <!-- Only SimulatedKubernetes needs these two, to read manifests. ./dev sim runs without them. -->
+    <dependency>
+      <groupId>com.gomomento.valkey.operator</groupId>
+      <artifactId>valkey-operator-k8s-adapter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>2.5</version>
+    </dependency>
   </dependencies>
 
   <build>
     <finalName>simulator-${project.version}</finalName>
+    <resources>
+      <resource>
+        <directory>../../deploy</directory>
+        <includes>
+          <include>catalog.yaml</include>
+          <include>crds/*.yaml</include>
+        </includes>
+        <targetPath>com/gomomento/valkey/operator/sim/manifest</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

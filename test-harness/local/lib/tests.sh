@@ -358,7 +358,8 @@ compile_sim() {
     fi
     mkdir -p "$(dirname "$jar")"
     work=$(mktemp -d "$jar.XXXXXX")
-    find "${sources[@]}" -name '*.java' -printf '"%p"\n' >"$work/sources"
+    # These files read manifests, for which they need libraries.
+    find "${sources[@]}" -name '*.java' ! -path '*/sim/manifest/*' ! -name SimulatedKubernetes.java -printf '"%p"\n' >"$work/sources"
     "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -d "$work/classes" "@$work/sources"
     "$JAVA_HOME/bin/jar" --create --file "$work/jar" -C "$work/classes" .
     touch -r "$work/sources" "$work/jar"

@@ -64,6 +64,18 @@ public final class Goal {
                         cluster, truth.roster().existing(cluster.uid()), remnants(cluster), (process, gap) -> gap));
     }
 
+    /** Like {@link #firstGap} for one cluster, but allows for the pods that it has had to leave on a Kubernetes node that is cut off. */
+    public Optional<String> gapOfMembers(Stored cluster) {
+        List<Stored> members = members(cluster);
+        return status(cluster)
+                .or(() -> members.stream()
+                        .filter(pod -> truth.machines().isIsolated(pod.uid()))
+                        .findFirst()
+                        .map(pod -> "pod " + pod.key().name() + " is cut off"))
+                .or(() -> gapOfServers(cluster, (_, gap) -> gap))
+                .or(() -> inputs(cluster, members));
+    }
+
     /**
      * Returns the first difference between the spec of one cluster and its pods and servers. Ignores ValkeyNodes and
      * servers without a pod. Also ignores pods whose end nobody can confirm, because they are no members any more.

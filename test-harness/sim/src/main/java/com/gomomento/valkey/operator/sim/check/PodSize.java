@@ -33,6 +33,10 @@ final class PodSize {
             return Optional.of("pod " + pod.key().name() + " has " + inForce + " and asks for " + asked
                     + ", but should have " + own);
         }
+        if (!spec.server().resources().limitsMemory()
+                && !spec.server().directives().containsKey("maxmemory")) {
+            return Optional.empty();
+        }
         long maxmemory = truth.owned(Kind.POD, pod.owner().orElseThrow()).stream()
                 .filter(mate -> mate.pod().shard().equals(pod.pod().shard()))
                 .mapToLong(mate -> room(own(mate, spec, truth).memoryBytes(), spec))

@@ -187,7 +187,12 @@ public final class ApiServer {
 
     /** Puts the Kubernetes nodes into up to {@code count} zones, over which the pods of each shard must then be spread. */
     public void divideIntoZones(List<String> machines, int count) {
-        zones.divide(machines, count);
+        zones.divide(machines, count, ZoneSpread.REQUIRED);
+    }
+
+    /** Gives each Kubernetes node a zone of its own. The scheduler keeps the pods of a shard apart, although operators only ask for that. */
+    public void spreadOver(List<String> machines) {
+        zones.divide(machines, machines.size(), ZoneSpread.BEST_EFFORT);
     }
 
     /** Returns the spread over zones that the scheduler enforces. Operators have to take it as their default. */

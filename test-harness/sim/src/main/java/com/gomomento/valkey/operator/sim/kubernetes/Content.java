@@ -129,6 +129,9 @@ public sealed interface Content {
 
         /** Returns {@code spec.acl}. Users who open a cluster to the outside add a user in the same edit, and remove both together. */
         public List<UserDeclaration> acl() {
+            if (data.own().manifest().isPresent()) {
+                return data.own().manifest().get().acl();
+            }
             return reach.service().isExposed() || reach.external().isPresent()
                     ? List.of(new UserDeclaration(
                             "outside", List.of(SecretText.of("outside").sha256Hex()), permissions()))
@@ -371,6 +374,9 @@ public sealed interface Content {
 
     /** A ValkeyConfig. */
     record Config(Catalog.Config config) implements Content {}
+
+    /** A ValkeyRole. It shares the kind and the watch of ValkeyConfigs here. */
+    record AccessRole(String name, Catalog.AccessRole role) implements Content {}
 
     /** A ValkeyImage. */
     record Image(Catalog.Image image) implements Content {}

@@ -130,9 +130,12 @@ public final class Mirror {
 
     private static Catalog catalog(List<Stored> configObjects, List<Stored> imageObjects, List<Stored> secretObjects) {
         SortedMap<String, Catalog.Entry<Catalog.Config>> configs = new TreeMap<>();
+        SortedMap<String, Catalog.Entry<Catalog.AccessRole>> roles = new TreeMap<>(ROLES);
         for (Stored object : configObjects) {
             if (object.content() instanceof Content.Config(Catalog.Config config)) {
                 configs.put(object.key().name(), new Catalog.Usable<>(config));
+            } else if (object.content() instanceof Content.AccessRole(String name, Catalog.AccessRole role)) {
+                roles.put(name, new Catalog.Usable<>(role));
             }
         }
         SortedMap<String, Catalog.Entry<Catalog.Image>> images = new TreeMap<>();
@@ -147,7 +150,7 @@ public final class Mirror {
                 secrets.put(object.key().name(), secret);
             }
         }
-        return new Catalog(configs, images, ROLES, secrets);
+        return new Catalog(configs, images, roles, secrets);
     }
 
     private WatchFeed feed(Kind kind) {

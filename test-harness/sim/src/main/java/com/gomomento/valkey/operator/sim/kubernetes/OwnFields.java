@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.Overrides;
 import com.gomomento.valkey.operator.core.declare.Password;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param managedBudget false for {@code disruptionBudget: None}
  * @param ids {@code spec.securityContext}
  * @param chart what is left of the chart from which {@code spec.bootstrap} takes the data
+ * @param manifest all of the ValkeyCluster, if it was read from YAML
  */
 public record OwnFields(
         Optional<String> defaultConfig,
@@ -22,7 +24,19 @@ public record OwnFields(
         Optional<Password> password,
         boolean managedBudget,
         Optional<PodIds> ids,
-        Chart chart) {
+        Chart chart,
+        Optional<ClusterDeclaration> manifest) {
+
+    /** Creates the fields of a cluster that was not read from YAML. */
+    public OwnFields(
+            Optional<String> defaultConfig,
+            Overrides overrides,
+            Optional<Password> password,
+            boolean managedBudget,
+            Optional<PodIds> ids,
+            Chart chart) {
+        this(defaultConfig, overrides, password, managedBudget, ids, chart, Optional.empty());
+    }
 
     /** The cluster has none of these fields. */
     public static final OwnFields NONE =
@@ -40,27 +54,27 @@ public record OwnFields(
 
     /** Returns a copy with other overrides. */
     public OwnFields with(Overrides other) {
-        return new OwnFields(defaultConfig, other, password, managedBudget, ids, chart);
+        return new OwnFields(defaultConfig, other, password, managedBudget, ids, chart, manifest);
     }
 
     /** Returns a copy with another {@code spec.password}. */
     public OwnFields with(Password other) {
-        return new OwnFields(defaultConfig, overrides, Optional.of(other), managedBudget, ids, chart);
+        return new OwnFields(defaultConfig, overrides, Optional.of(other), managedBudget, ids, chart, manifest);
     }
 
     /** Returns a copy with another {@code spec.securityContext}. */
     public OwnFields with(PodIds other) {
-        return new OwnFields(defaultConfig, overrides, password, managedBudget, Optional.of(other), chart);
+        return new OwnFields(defaultConfig, overrides, password, managedBudget, Optional.of(other), chart, manifest);
     }
 
     /** Returns a copy beside another chart. */
     public OwnFields with(Chart other) {
-        return new OwnFields(defaultConfig, overrides, password, managedBudget, ids, other);
+        return new OwnFields(defaultConfig, overrides, password, managedBudget, ids, other, manifest);
     }
 
     /** Returns a copy with or without a PodDisruptionBudget. */
     public OwnFields withBudget(boolean managed) {
-        return new OwnFields(defaultConfig, overrides, password, managed, ids, chart);
+        return new OwnFields(defaultConfig, overrides, password, managed, ids, chart, manifest);
     }
 
     DeclarationDetails addTo(DeclarationDetails details) {

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclarationBuilder;
 import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.declare.References;
 import com.gomomento.valkey.operator.core.model.Check;
@@ -300,7 +301,7 @@ public final class SimKubernetesPort implements KubernetesPort {
     /** Converts a ValkeyCluster to the type that the core uses. */
     public static ClusterDeclaration declaration(ClusterKey key, Stored cluster) {
         Content.Cluster content = cluster.cluster();
-        ClusterDeclaration declaration = ClusterDeclaration.builder(
+        ClusterDeclarationBuilder builder = ClusterDeclaration.builder(
                         key,
                         cluster.uid(),
                         content.spec().config(),
@@ -311,9 +312,14 @@ public final class SimKubernetesPort implements KubernetesPort {
                 .formedAt(content.formedAt())
                 .acl(content.spec().acl())
                 .podAnnotations(content.spec().podAnnotations())
-                .paused(content.spec().paused())
-                .build()
-                .withReach(content.spec().reach());
+                .paused(content.spec().paused());
+        content.spec()
+                .data()
+                .own()
+                .manifest()
+                .ifPresent(manifest -> builder.podOptions(manifest.podOptions()).details(manifest.details()));
+        ClusterDeclaration declaration =
+                builder.build().withReach(content.spec().reach());
         return content.spec().data().equals(DataSpec.NONE)
                 ? declaration
                 : content.spec().data().addTo(declaration);

@@ -135,6 +135,7 @@ final class SimObjectPort implements ObjectPort {
         configs.computeIfPresent(
                 own(cluster).defaultConfig().get(),
                 (_, entry) -> entry instanceof Catalog.Usable<Catalog.Config>(var config)
+                                && config.details().defaultSince().isEmpty()
                         ? new Catalog.Usable<>(
                                 config.withDetails(config.details().withDefaultSince(Optional.of(Instant.EPOCH))))
                         : entry);

@@ -20,11 +20,14 @@ final class Zones {
     /** The name of the pod that a pod replaces, by UID. */
     private final Map<String, String> replaced = new TreeMap<>();
 
+    private ZoneSpread spread = ZoneSpread.BEST_EFFORT;
+
     Zones(ApiServer api) {
         this.api = api;
     }
 
-    void divide(List<String> machines, int count) {
+    void divide(List<String> machines, int count, ZoneSpread forOperators) {
+        spread = forOperators;
         for (int i = 0; i < machines.size(); i++) {
             zones.put(machines.get(i), "zone-" + (1 + i % count));
         }
@@ -45,7 +48,7 @@ final class Zones {
     }
 
     ZoneSpread spread() {
-        return zones.isEmpty() ? ZoneSpread.BEST_EFFORT : ZoneSpread.REQUIRED;
+        return spread;
     }
 
     String of(String machine) {

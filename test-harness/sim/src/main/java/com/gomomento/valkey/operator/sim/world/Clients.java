@@ -35,6 +35,8 @@ final class Clients {
     private final List<Integer> slots = new ArrayList<>();
     private final Map<Integer, String> ipOfSlot = new HashMap<>();
     private final Set<String> lasting = new HashSet<>();
+    private final List<Long> newKeys = new ArrayList<>();
+    private boolean writesNewKeys;
     private long versions;
     private long acknowledged;
     private boolean stopped;
@@ -60,6 +62,23 @@ final class Clients {
         return acknowledged;
     }
 
+    void writeNewKeys() {
+        writesNewKeys = true;
+    }
+
+    /** Returns how many acknowledged new keys the owners of their slots lack. */
+    long lost(String clusterUid) {
+        List<Roster.Instance> processes = world.roster().existing(clusterUid).stream()
+                .filter(process -> world.truth().podStays(process))
+                .toList();
+        return newKeys.stream()
+                .filter(key -> processes.stream()
+                        .map(Roster.Instance::server)
+                        .noneMatch(server -> server.ownSlots().contains((int) (key >>> 32))
+                                && server.keys().containsKey(key)))
+                .count();
+    }
+
     private void writeOne() {
         if (stopped) {
             return;
@@ -71,11 +90,7 @@ final class Clients {
     private void write(Stored object) {
         int slot = dice.pick(slots);
         versions++;
-        // The first write to a slot makes a key that only a backup or a volume can bring back.
-        int key = (world.backups().isPresent() || world.volumes().isPresent())
-                        && !lasting.contains(object.uid() + " " + slot)
-                ? ImportSource.LASTING_KEY
-                : 0;
+        int key = nextKey(object, slot);
         Optional<Server> server = Optional.ofNullable(ipOfSlot.get(slot))
                 .flatMap(world.network()::at)
                 .or(() -> object.cluster().spec().reach().isStandalone()
@@ -114,6 +129,17 @@ final class Clients {
         ipOfSlot.remove(slot);
     }
 
+    private int nextKey(Stored object, int slot) {
+        if (writesNewKeys) {
+            return Math.toIntExact(ImportSource.LASTING_KEY + versions);
+        }
+        // The first write to a slot makes a key that only a backup or a volume can bring back.
+        return (world.backups().isPresent() || world.volumes().isPresent())
+                        && !lasting.contains(object.uid() + " " + slot)
+                ? ImportSource.LASTING_KEY
+                : 0;
+    }
+
     private boolean isOfAnotherName(Server server) {
         return world.roster()
                 .find(server.id())
@@ -133,6 +159,9 @@ final class Clients {
         }
         ipOfSlot.put(slot, server.ip());
         acknowledged++;
+        if (writesNewKeys) {
+            newKeys.add((long) slot << 32 | key);
+        }
         if (key == ImportSource.LASTING_KEY) {
             lasting.add(object.uid() + " " + slot);
         }

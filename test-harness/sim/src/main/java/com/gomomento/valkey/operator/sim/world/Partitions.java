@@ -55,9 +55,17 @@ final class Partitions {
                 () -> dice.chance(600));
     }
 
-    /** Same. All packets are dropped, and all operators are outside. */
-    Runnable dropAround(String name) {
-        return divide(name, Effect.DROP, () -> false);
+    /**
+     * Drops all packets of a Kubernetes node, also those of its kubelet, and returns what ends that. All operators are outside. Nobody
+     * deletes the Node, so it comes back with its volumes.
+     */
+    Runnable cutOff(String name) {
+        Runnable unite = divide(name, Effect.DROP, () -> false);
+        world.machines().cutOff(name, false);
+        return () -> {
+            unite.run();
+            world.machines().reconnect(name);
+        };
     }
 
     private Runnable divide(String name, Effect effect, BooleanSupplier operatorIsInside) {

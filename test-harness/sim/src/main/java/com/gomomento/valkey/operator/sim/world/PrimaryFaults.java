@@ -63,7 +63,7 @@ final class PrimaryFaults {
                     world.network().freeze(server);
                     faults.lasting(millis, () -> world.network().thaw(server));
                 });
-            case CUT_PRIMARY_OFF -> faults.lasting(millis, cutOff(machine));
+            case CUT_PRIMARY_OFF -> faults.lasting(millis, partitions.cutOff(machine));
             case PARTITION_PRIMARY -> faults.lasting(millis, partitions.around(machine, dice));
             case POWER_OFF_PRIMARY -> {
                 world.machines().cutPower(machine);
@@ -71,15 +71,5 @@ final class PrimaryFaults {
             }
             default -> machines.kill(machine, dice);
         }
-    }
-
-    /** Nobody deletes the Node, so the Kubernetes node comes back with its volumes. */
-    private Runnable cutOff(String machine) {
-        Runnable unite = partitions.dropAround(machine);
-        world.machines().cutOff(machine, false);
-        return () -> {
-            unite.run();
-            world.machines().reconnect(machine);
-        };
     }
 }

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ConfigDetails;
 import com.gomomento.valkey.operator.core.declare.Restrictions;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
@@ -71,6 +72,10 @@ final class World {
     }
 
     World(Scenario scenario, boolean keepTrace, Program program) {
+        this(scenario, keepTrace, program, Volumes.arePartOf(scenario));
+    }
+
+    World(Scenario scenario, boolean keepTrace, Program program, boolean withVolumes) {
         this.scenario = scenario;
         this.program = new Program(counting(program.planning()), program.guard());
         this.trace = new Trace(timeline, keepTrace);
@@ -112,7 +117,7 @@ final class World {
                                 && plan.data().bootstrap().isEmpty())
                 ? Optional.empty()
                 : Optional.of(new Backups(this, dice.split()));
-        this.volumes = Volumes.arePartOf(scenario) ? Optional.of(new Volumes(this, dice.split())) : Optional.empty();
+        this.volumes = withVolumes ? Optional.of(new Volumes(this, dice.split())) : Optional.empty();
         if (RolloutScenarios.arePartOf(scenario)) {
             invariants.add(new FewAtATime(
                     truth, api.installRollouts(RolloutScenarios.orders(scenario)), scenario.operators()));
@@ -136,6 +141,15 @@ final class World {
             }
             return plan;
         };
+    }
+
+    /** Starts clients for a cluster that is not in the scenario. They write each key once, so that each lost write is a missing key. */
+    Clients addClients(ClusterKey cluster) {
+        Clients added = new Clients(this, cluster, dice.split());
+        added.writeNewKeys();
+        added.start();
+        clients.add(added);
+        return added;
     }
 
     /** Creates a place for an operator to run. Does not start the operator. */
@@ -227,7 +241,7 @@ final class World {
         return counters;
     }
 
-    /** Creates all objects, and starts the operators, the clients and the checks. */
+    /** Creates all objects, and starts the world. */
     void begin() {
         for (String version : Scenarios.VERSIONS) {
             api.create(
@@ -238,6 +252,11 @@ final class World {
         backups.ifPresent(present -> present.users().begin());
         owners.begin();
         scenario.clusters().forEach(this::ask);
+        start();
+    }
+
+    /** Starts the operators, the clients and the checks. */
+    void start() {
         operators.forEach(OperatorHost::start);
         clients.forEach(Clients::start);
         timeline.after(TICK_MILLIS, this::tick);

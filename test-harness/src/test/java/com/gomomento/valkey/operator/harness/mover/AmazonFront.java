@@ -59,8 +59,12 @@ final class AmazonFront implements AutoCloseable {
 
     /** An upload into a bucket with Object Lock needs a checksum. Source: the S3 API reference, PutObject and UploadPart. */
     private static Optional<String> brokenRule(Request request) {
-        return Optional.of("400 InvalidRequest")
-                .filter(_ -> request.is("PUT ") && request.header("Content-MD5").isEmpty());
+        return answerIf(request.is("PUT ") && request.header("Content-MD5").isEmpty(), "400 InvalidRequest");
+    }
+
+    /** Returns an answer in place of the store's if the request is hit, and else lets it through. */
+    static Optional<String> answerIf(boolean hit, String answer) {
+        return hit ? Optional.of(answer) : Optional.empty();
     }
 
     private void accept() {

@@ -146,8 +146,8 @@ class CompanyStoresIT {
             if (request.is(PART + 1) && refused.incrementAndGet() <= 7) {
                 return Optional.of(refused.get() % 2 == 0 ? "503 ServiceUnavailable" : "500 InternalError");
             }
-            return Optional.of(AmazonFront.LOSE_ANSWER)
-                    .filter(_ -> request.is("POST \\S+uploadId") && !lost.getAndSet(true));
+            return AmazonFront.answerIf(
+                    request.is("POST \\S+uploadId") && !lost.getAndSet(true), AmazonFront.LOSE_ANSWER);
         });
 
         assertEnded(report, "Completed");
@@ -160,10 +160,7 @@ class CompanyStoresIT {
         StoredBackup stored = bucket(plain, "refused");
 
         JsonNode report = backUp(
-                stored,
-                Map.of(),
-                _ -> {},
-                request -> Optional.of("403 InvalidAccessKeyId").filter(_ -> request.is(PART)));
+                stored, Map.of(), _ -> {}, request -> AmazonFront.answerIf(request.is(PART), "403 InvalidAccessKeyId"));
 
         assertEnded(report, "Failed", "doesn't accept the credentials of the Secret s3 (InvalidAccessKeyId)");
         assertThat(stored.files()).isEmpty();
@@ -225,7 +222,7 @@ class CompanyStoresIT {
                 if (request.is(PART)) {
                     expired.compareAndSet(null, session);
                 }
-                return Optional.of("400 ExpiredToken").filter(_ -> session.equals(expired.get()));
+                return AmazonFront.answerIf(session.equals(expired.get()), "400 ExpiredToken");
             });
             assertEnded(report, "Completed");
         } finally {
@@ -241,7 +238,7 @@ class CompanyStoresIT {
         ObjectNode task = cluster.backupTask(stored.store(), stored.name(), ID);
         AtomicBoolean wantsLogin = new AtomicBoolean(true);
         try (AmazonFront proxy =
-                new AmazonFront(secure.port(), _ -> Optional.of("407 Login").filter(_ -> wantsLogin.get()))) {
+                new AmazonFront(secure.port(), _ -> AmazonFront.answerIf(wantsLogin.get(), "407 Login"))) {
             String brief = "-Dvalkey.mover.stallSeconds=20";
             assertEnded(
                     Mover.run(scratch, task, Map.of("HTTPS_PROXY", proxy.endpoint()), brief),

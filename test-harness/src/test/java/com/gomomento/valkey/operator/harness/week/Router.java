@@ -85,7 +85,9 @@ final class Router implements AutoCloseable {
         }
         text.lines().filter(line -> !line.isBlank()).map(NodeLine::parse).forEach(line -> {
             String address = line.flags().contains("myself") ? seed : line.ip();
-            line.slotNumbers().filter(_ -> !address.isEmpty()).forEach(slot -> owners.put(slot, address));
+            if (!address.isEmpty()) {
+                line.slotNumbers().forEach(slot -> owners.put(slot, address));
+            }
         });
     }
 

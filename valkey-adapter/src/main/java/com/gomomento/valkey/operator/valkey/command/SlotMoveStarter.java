@@ -41,19 +41,14 @@ final class SlotMoveStarter {
         this.ends = new MoveEnds(executor);
     }
 
-    /**
-     * Runs a move.
-     *
-     * @param atomic starts an atomic migration on the source
-     */
-    ActionResult run(
-            Seen source, SortedMap<NodeName, Target> targets, MoveSlots action, Function<Seen, ActionResult> atomic) {
+    /** Runs a move. */
+    ActionResult run(Seen source, SortedMap<NodeName, Target> targets, MoveSlots action) {
         Target target = targets.get(action.target().name());
         if (target == null || !target.ip().equals(action.target().ip())) {
             return new Rejected(action.target().name() + " is no longer at "
                     + action.target().ip());
         }
-        return checked(source, target, action, seen -> locked(source, seen, action, atomic));
+        return checked(source, target, action, seen -> locked(source, seen, action));
     }
 
     /** Reads the target's state, and runs {@code move} if the guards of source and target allow it. */
@@ -70,18 +65,14 @@ final class SlotMoveStarter {
     }
 
     /** Locks source and target, and reads their state again, because another operator may have moved slots before the lock. */
-    private ActionResult locked(
-            Seen sourceBefore, Seen targetBefore, MoveSlots action, Function<Seen, ActionResult> atomic) {
+    private ActionResult locked(Seen sourceBefore, Seen targetBefore, MoveSlots action) {
         try (MoveLock lock = locks.get()) {
             lock.take(sourceBefore, targetBefore);
             return executor.guarded(
                     sourceBefore.target(),
                     action,
                     source -> checked(
-                            source,
-                            targetBefore.target(),
-                            action,
-                            target -> move(source, target, action, lock, atomic)));
+                            source, targetBefore.target(), action, target -> move(source, target, action, lock)));
         } catch (NoAnswer e) {
             return new Rejected("the check before the move failed: " + e.sentence());
         } catch (SlotMove.Stopped e) {
@@ -89,11 +80,10 @@ final class SlotMoveStarter {
         }
     }
 
-    private ActionResult move(
-            Seen source, Seen target, MoveSlots action, MoveLock lock, Function<Seen, ActionResult> atomic) {
+    private ActionResult move(Seen source, Seen target, MoveSlots action, MoveLock lock) {
         return prepared(source, target, action, (check, obstacle) -> {
             if (action.method() == MoveSlots.Method.ATOMIC) {
-                return obstacle.isPresent() ? new Rejected(obstacle.get()) : start(source, lock, atomic);
+                return obstacle.isPresent() ? new Rejected(obstacle.get()) : start(source, action, lock);
             }
             // An open slot has keys on both sides, so it is finished as far as that is possible.
             SlotSet slots = obstacle.isPresent() ? SlotMove.open(action.slots(), source, target) : action.slots();
@@ -101,11 +91,11 @@ final class SlotMoveStarter {
         });
     }
 
-    private static ActionResult start(Seen source, MoveLock lock, Function<Seen, ActionResult> atomic) {
+    private ActionResult start(Seen source, MoveSlots action, MoveLock lock) {
         if (!lock.isUsable()) {
             return new Rejected(MoveLock.TOO_LATE);
         }
-        ActionResult result = atomic.apply(source);
+        ActionResult result = executor.migrate(source, action);
         if (result instanceof Unknown) {
             lock.keep();
         }

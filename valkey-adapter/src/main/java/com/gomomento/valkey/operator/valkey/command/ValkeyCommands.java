@@ -145,7 +145,7 @@ public final class ValkeyCommands {
                 tell(seen, List.of("CLUSTER", "REPLICATE", replicate.primary().value()));
             case ValkeyAction.Forget forget -> forget(seen, forget);
             case ValkeyAction.Failover failover -> tell(seen, failover(failover.mode()));
-            case ValkeyAction.MoveSlots move -> slots.run(seen, targets, move, source -> tell(source, migrate(move)));
+            case ValkeyAction.MoveSlots move -> slots.run(seen, targets, move);
             case ValkeyAction.CloseSlots close -> close(seen, close);
             case ValkeyAction.SetDirectives set -> setDirectives(seen, set);
             case ValkeyAction.BumpEpoch ignored -> tell(seen, List.of("CLUSTER", "BUMPEPOCH"));
@@ -281,10 +281,11 @@ public final class ValkeyCommands {
         };
     }
 
-    private static List<String> migrate(MoveSlots action) {
+    /** Starts an atomic migration on its source. */
+    ActionResult migrate(Seen source, MoveSlots action) {
         List<String> command = withRanges(action.slots(), "MIGRATESLOTS", "SLOTSRANGE");
         command.addAll(List.of("NODE", action.target().nodeId().value()));
-        return command;
+        return tell(source, command);
     }
 
     private ActionResult setDirectives(Seen seen, ValkeyAction.SetDirectives action) {

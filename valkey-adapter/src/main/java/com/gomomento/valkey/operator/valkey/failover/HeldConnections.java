@@ -183,7 +183,9 @@ public final class HeldConnections implements AutoCloseable {
         }
 
         private void reportSilence() {
-            watch.filter(_ -> !released).ifPresent(watching -> watching.silent().accept(target.name()));
+            if (!released) {
+                watch.ifPresent(watching -> watching.silent().accept(target.name()));
+            }
         }
 
         void update(Target newTarget, Runnable newReport, Optional<SilencePort.Watch> newWatch) {

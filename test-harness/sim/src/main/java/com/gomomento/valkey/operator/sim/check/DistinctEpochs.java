@@ -30,10 +30,11 @@ public final class DistinctEpochs extends Invariant {
         }
         check(server.configEpoch() > 0, action.node() + " claims slots with config epoch 0");
         boolean alone = server.report().view().size() == 1;
-        if (alone) {
-            claimedAlone.put(server.id(), server.configEpoch());
+        if (!alone) {
+            return;
         }
-        truth().roster().find(server.id()).filter(_ -> alone).ifPresent(claimant -> {
+        claimedAlone.put(server.id(), server.configEpoch());
+        truth().roster().find(server.id()).ifPresent(claimant -> {
             for (Roster.Instance other : truth().roster().existing(claimant.clusterUid())) {
                 boolean owner = !other.equals(claimant)
                         && truth().podStays(other)

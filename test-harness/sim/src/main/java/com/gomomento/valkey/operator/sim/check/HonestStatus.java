@@ -86,7 +86,8 @@ public final class HonestStatus extends Invariant implements Goal.Witness {
         if (gap.isEmpty()) {
             lastKnewMillis.put(id, now);
         }
-        return gap.filter(_ -> now - lastKnewMillis.getOrDefault(id, Long.MIN_VALUE / 2) > EVERY_MILLIS);
+        boolean knewLately = now - lastKnewMillis.getOrDefault(id, Long.MIN_VALUE / 2) <= EVERY_MILLIS;
+        return knewLately ? Optional.empty() : gap;
     }
 
     /** Identifies a spec. Leaves out {@code paused}, because pausing doesn't change which members are wanted. */

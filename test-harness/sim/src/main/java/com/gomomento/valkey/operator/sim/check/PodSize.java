@@ -54,11 +54,10 @@ final class PodSize {
     private static Limits own(Stored pod, ClusterSpec spec, Truth truth) {
         Resources resources = spec.server().resources();
         Limits wanted = SimKubernetesPort.limits(resources.cpu(), resources.memory());
-        return truth.api()
-                .admission()
-                .imposed(pod)
-                .filter(_ -> !pod.pod().limits().equals(wanted))
-                .orElse(wanted);
+        if (pod.pod().limits().equals(wanted)) {
+            return wanted;
+        }
+        return truth.api().admission().imposed(pod).orElse(wanted);
     }
 
     private static long room(long memoryBytes, ClusterSpec spec) {

@@ -88,7 +88,7 @@ public final class VolumeGoal {
             return Optional.of("is being deleted or is too small");
         }
         Optional<String> owner =
-                Optional.of(cluster.uid()).filter(_ -> storage.whenDeleted() == Storage.WhenDeleted.DELETE);
+                storage.whenDeleted() == Storage.WhenDeleted.DELETE ? Optional.of(cluster.uid()) : Optional.empty();
         return claim.owner().equals(owner)
                 ? Optional.empty()
                 : Optional.of("has the owner " + claim.owner() + " in place of " + owner);

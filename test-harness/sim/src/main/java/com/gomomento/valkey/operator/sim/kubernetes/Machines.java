@@ -322,9 +322,11 @@ public final class Machines {
         timeline.after(dice.between(2_000, 10_000), () -> {
             if (!up.contains(machine)) {
                 api.nodes.unreachable.add(machine);
-                scheduler.podsOf(machine).stream()
-                        .filter(_ -> !api.nodes.leavesPodsReady(timeline.now()))
-                        .forEach(pod -> setState(pod, state -> state.finished() ? state : state.ready(false)));
+                if (!api.nodes.leavesPodsReady(timeline.now())) {
+                    scheduler
+                            .podsOf(machine)
+                            .forEach(pod -> setState(pod, state -> state.finished() ? state : state.ready(false)));
+                }
             }
         });
         timeline.after(dice.between(10_000, 30_000), () -> {

@@ -38,9 +38,10 @@ public final class PersistentVolumes {
 
     /** Returns the only Kubernetes node on which pods can use a claim; empty if there is no such limit. */
     public Optional<String> home(Stored claim) {
-        return provisioned(claim)
-                .filter(_ -> claim.claim().storageClass() == StorageClass.LOCAL)
-                .map(Provisioned::machine);
+        if (claim.claim().storageClass() != StorageClass.LOCAL) {
+            return Optional.empty();
+        }
+        return provisioned(claim).map(Provisioned::machine);
     }
 
     /** Stops the provisioner, so that new claims stay Pending, or lets it work again. */

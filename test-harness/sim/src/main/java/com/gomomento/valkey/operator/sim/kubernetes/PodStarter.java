@@ -83,10 +83,11 @@ final class PodStarter {
         if (claim(pod).isPresent() && now.get().pod().state().phase() != PodView.Phase.PENDING) {
             return;
         }
-        Optional<String> mounted = mounted(now.get())
-                .filter(_ -> claim(pod).isEmpty()
+        Optional<String> mounted = mounted(now.get());
+        boolean hasAllMounts = mounted.isPresent()
+                && (claim(pod).isEmpty()
                         || volumes().attach(claim(pod).orElseThrow(), machine).isPresent());
-        if (troubledImages > 0 || mounted.isEmpty()) {
+        if (troubledImages > 0 || !hasAllMounts) {
             if (troubledImages > 0) {
                 troubledImages--;
                 machines.setState(

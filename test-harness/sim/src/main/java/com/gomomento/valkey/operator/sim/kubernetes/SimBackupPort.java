@@ -60,11 +60,12 @@ final class SimBackupPort implements BackupPort {
 
     private static Mover mover(Stored stored) {
         Content.MoverPod pod = (Content.MoverPod) stored.content();
-        List<NodeName> sources = pod.task().servers().stream()
-                .filter(_ -> pod.task().job() instanceof MoverTask.Take)
-                .flatMap(servers -> servers.shards().stream())
-                .map(MoverTask.Shard::source)
-                .toList();
+        List<NodeName> sources = pod.task().job() instanceof MoverTask.Take
+                ? pod.task().servers().stream()
+                        .flatMap(servers -> servers.shards().stream())
+                        .map(MoverTask.Shard::source)
+                        .toList()
+                : List.of();
         return new Mover(
                 pod.task().job().user(),
                 stored.uid(),

@@ -209,7 +209,10 @@ public final class SimKubernetesPort implements KubernetesPort {
 
     @Override
     public Optional<RolloutPort> rollouts() {
-        return shared.filter(_ -> mirror.ready()).map(changes -> new SimRolloutPort(mirror, changes));
+        if (!mirror.ready()) {
+            return Optional.empty();
+        }
+        return shared.map(changes -> new SimRolloutPort(mirror, changes));
     }
 
     @Override

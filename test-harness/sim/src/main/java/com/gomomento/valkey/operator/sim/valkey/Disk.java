@@ -86,8 +86,9 @@ public final class Disk {
         changes++;
         tornBytes = 0;
         start = parsed;
-        nodes = parsed.filter(_ -> !standalone)
-                .map(told -> new Reading.Nodes(told.position(), told.currentEpoch(), told.openSlots()));
+        nodes = standalone
+                ? Optional.empty()
+                : parsed.map(told -> new Reading.Nodes(told.position(), told.currentEpoch(), told.openSlots()));
         return Optional.empty();
     }
 

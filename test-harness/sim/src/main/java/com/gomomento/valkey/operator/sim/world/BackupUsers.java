@@ -65,14 +65,15 @@ final class BackupUsers {
 
     /** Returns what a cluster is created with. One that was deleted may come back from a backup of its own. */
     DataSpec dataFor(Scenario.ClusterPlan plan) {
-        DataSpec data = world.api().list(Kind.BACKUP).stream()
+        Optional<Backup> newest = world.api().list(Kind.BACKUP).stream()
                 .map(Stored::backup)
                 .filter(backup ->
                         backup.isGood() && backup.clusterRef().equals(plan.key().name()))
-                .max(Backup.BY_AGE)
-                .filter(_ -> world.timeline().nowMillis() > 0 && dice.chance(600))
-                .map(backup -> plan.data().with(new Bootstrap.FromBackup(backup.name(), Optional.empty())))
-                .orElse(plan.data());
+                .max(Backup.BY_AGE);
+        DataSpec data = plan.data();
+        if (newest.isPresent() && world.timeline().nowMillis() > 0 && dice.chance(600)) {
+            data = data.with(new Bootstrap.FromBackup(newest.get().name(), Optional.empty()));
+        }
         return world.timeline().nowMillis() < world.scenario().healMillis()
                 ? data
                 : data.withBackup(BackupUsers::resting);

@@ -30,7 +30,10 @@ final class Partitions {
     }
 
     private void place(Content.PodState pod) {
-        pod.ip().filter(_ -> !pod.finished()).ifPresent(ip -> {
+        if (pod.finished()) {
+            return;
+        }
+        pod.ip().ifPresent(ip -> {
             if (pod.machine().equals(Optional.of(machine))) {
                 inside.add(ip);
             } else {

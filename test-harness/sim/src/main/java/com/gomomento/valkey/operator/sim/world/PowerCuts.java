@@ -113,9 +113,12 @@ final class PowerCuts {
 
     private void cut(Dice dice) {
         boolean all = dice.chance(700);
-        List<String> machines = world.machines().up().stream()
-                .filter(_ -> all || dice.chance(500))
-                .toList();
+        List<String> machines = new ArrayList<>();
+        for (String machine : world.machines().up()) {
+            if (all || dice.chance(500)) {
+                machines.add(machine);
+            }
+        }
         if (!machines.isEmpty()) {
             world.truth().faults().strike();
         }

@@ -81,7 +81,9 @@ final class SlotMover {
                             source.migrateSlots(action.slots(), action.target().nodeId()))
                     : keyByKey(action, from.self().slots(), to.self().slots());
         } finally {
-            lock.filter(_ -> !unanswered).ifPresent(MoveLocks.Lock::release);
+            if (!unanswered) {
+                lock.ifPresent(MoveLocks.Lock::release);
+            }
         }
     }
 

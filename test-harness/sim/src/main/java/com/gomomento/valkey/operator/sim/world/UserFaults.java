@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,13 +35,16 @@ final class UserFaults {
 
     /** Draws up to two users. */
     static List<UserDeclaration> draw(Dice dice, String role) {
-        return Stream.of("app", "dashboard")
-                .filter(_ -> dice.chance(750))
-                .map(name -> new UserDeclaration(
+        List<UserDeclaration> users = new ArrayList<>();
+        for (String name : List.of("app", "dashboard")) {
+            if (dice.chance(750)) {
+                users.add(new UserDeclaration(
                         name,
                         List.of(SecretText.of(name + dice.below(3)).sha256Hex()),
-                        List.of(new UserDeclaration.Permission(role, List.of(), List.of()))))
-                .toList();
+                        List.of(new UserDeclaration.Permission(role, List.of(), List.of()))));
+            }
+        }
+        return List.copyOf(users);
     }
 
     /** A kubelet delivers the file some time after its pod was touched. */

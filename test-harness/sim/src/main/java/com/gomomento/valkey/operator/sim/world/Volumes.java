@@ -109,7 +109,9 @@ final class Volumes {
 
     void heal() {
         ReaderImage image = world.api().readerImage();
-        image.name().filter(_ -> !image.isPullable()).ifPresent(name -> image.set("mirror/" + name, true));
+        if (!image.isPullable()) {
+            image.name().ifPresent(name -> image.set("mirror/" + name, true));
+        }
         provideVolumes();
         cuts.heal();
         disks.heal();

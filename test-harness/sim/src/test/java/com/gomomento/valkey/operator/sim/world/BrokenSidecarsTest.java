@@ -51,7 +51,7 @@ class BrokenSidecarsTest {
                 shards,
                 replicas,
                 standalone ? Reach.STANDALONE : Reach.DEFAULT,
-                DataSpec.NONE.withStorage(Optional.of(Storage.of("1Gi")).filter(_ -> volumes)));
+                DataSpec.NONE.withStorage(volumes ? Optional.of(Storage.of("1Gi")) : Optional.empty()));
         World world = world(
                 new Scenario(1, 2, 3, List.of(plan), List.of(), HEAL_MILLIS), exporter, BREAK_MILLIS, HEAL_MILLIS);
         List<ClusterStatus> seen = new ArrayList<>();
@@ -106,7 +106,7 @@ class BrokenSidecarsTest {
 
     private static World world(Scenario scenario, boolean exporter, long fromMillis, long untilMillis) {
         World world = new World(scenario, false);
-        world.useSidecars(exporter ? List.of() : PROXY, Optional.of(EXPORTER).filter(_ -> exporter));
+        world.useSidecars(exporter ? List.of() : PROXY, exporter ? Optional.of(EXPORTER) : Optional.empty());
         world.timeline().after(fromMillis, () -> world.machines().breakSidecars(true));
         world.timeline().after(untilMillis, () -> world.machines().breakSidecars(false));
         return world;

@@ -48,12 +48,7 @@ class InvalidOutageTest {
             valid.add(cluster(world).cluster().spec());
             edit(world, new Content.Spec("mistyped", 1, 0, new TreeMap<>(), false).with(plan.reach()));
         });
-        world.timeline().after(EDIT_MILLIS + 2_000, () -> {
-            world.invariants().faultAhead();
-            List.copyOf(world.machines().containers())
-                    .forEach(victim -> world.machines().killContainer(victim, "Error", 137));
-            world.operators().forEach(operator -> operator.crash(1_000));
-        });
+        world.timeline().after(EDIT_MILLIS + 2_000, () -> Outages.ofServersAndOperators(world));
         world.timeline().after(HEAL_MILLIS - 1, () -> {
             whileInvalid.add(cluster(world).cluster().status().orElseThrow());
             pods.addAll(world.api().list(Kind.POD));

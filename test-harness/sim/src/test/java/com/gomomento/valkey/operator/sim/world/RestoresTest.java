@@ -137,7 +137,7 @@ class RestoresTest {
                 standalone
                         ? new Reach(ClusterMode.STANDALONE, Reach.DEFAULT.service(), Optional.empty())
                         : Reach.DEFAULT,
-                DataSpec.NONE.withStorage(Optional.of(Storage.of("1Gi")).filter(_ -> variant % 4 >= 2)));
+                DataSpec.NONE.withStorage(variant % 4 >= 2 ? Optional.of(Storage.of("1Gi")) : Optional.empty()));
         return new World(new Scenario(variant, 2, 3, List.of(plan), List.of(), 170_000), false);
     }
 

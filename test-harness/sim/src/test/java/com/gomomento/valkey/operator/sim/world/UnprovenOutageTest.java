@@ -51,12 +51,7 @@ class UnprovenOutageTest {
                 .after(
                         EDIT_MILLIS,
                         () -> edit(world, world.firstInputs().anotherAtStart().with(ServerInputs.Poison.NAME)));
-        world.timeline().after(EDIT_MILLIS + delayMillis, () -> {
-            world.invariants().faultAhead();
-            List.copyOf(world.machines().containers())
-                    .forEach(victim -> world.machines().killContainer(victim, "Error", 137));
-            world.operators().forEach(operator -> operator.crash(1_000));
-        });
+        world.timeline().after(EDIT_MILLIS + delayMillis, () -> Outages.ofServersAndOperators(world));
         world.timeline().after(HEAL_MILLIS - 1, () -> {
             seen.add(world.truth().clusters().getFirst().cluster().status().orElseThrow());
             edit(world, world.firstInputs());

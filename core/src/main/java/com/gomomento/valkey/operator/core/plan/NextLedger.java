@@ -59,11 +59,14 @@ final class NextLedger {
             next.lastGood = Optional.of(declared.spec().resolved());
         }
         next.endings = endings(situation);
-        next.silentSince = since(member -> isSilent(member, situation), situation, situation.missing()::silentSince);
-        next.hungSince =
-                since(member -> UnreachablePrimary.hangs(member, situation), situation, situation.missing()::hungSince);
+        next.silentSince =
+                since(member -> isSilenceTimed(member, situation), situation, situation.missing()::silentSince);
+        next.hungSince = since(
+                member -> UnreachablePrimary.hangsAndBlocksShard(member, situation),
+                situation,
+                situation.missing()::hungSince);
         next.unreachedSince = since(
-                member -> member.unreached() || situation.busPorts().isMissed(member),
+                member -> member.neverAnswered() || situation.busPorts().lacksLink(member),
                 situation,
                 situation.missing()::unreachedSince);
         next.missedSince = missed(situation);
@@ -178,7 +181,7 @@ final class NextLedger {
      * True if a member is silent, or no kubelet has noticed its pod. A member whose pod is being deleted counts if it was asked,
      * or fell silent before the deletion.
      */
-    private static boolean isSilent(Member member, Situation situation) {
+    private static boolean isSilenceTimed(Member member, Situation situation) {
         boolean toldToEnd = member.lost() && !member.ended() && !(member.report() instanceof NodeReport.Reachable);
         return (member.silent() && !member.loads())
                 || member.unclaimed()

@@ -59,7 +59,7 @@ public final class BusPorts {
     }
 
     /** True if some peer has no link to this member at the moment. */
-    public boolean isMissed(Member member) {
+    public boolean lacksLink(Member member) {
         return missed.containsKey(member.name());
     }
 

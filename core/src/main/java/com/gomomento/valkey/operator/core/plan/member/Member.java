@@ -24,6 +24,9 @@ import java.util.Optional;
 /**
  * One member as all sources show it: its ValkeyNode, its pod and its server.
  *
+ * <p>{@link #neverAnswered}, {@link #silent}, {@link #lost} and their like are degrees of "gone". The table in
+ * docs/dev/FAILOVER.md#degrees-of-gone says who must have seen what for each, and what the operator may then do.
+ *
  * @param record the ValkeyNode
  * @param pod the pod of the same name, if there is one
  * @param report what the server said, or why it did not
@@ -176,7 +179,7 @@ public record Member(
     }
 
     /** True if the server has never answered, and neither Kubernetes nor the server says why. */
-    public boolean unreached() {
+    public boolean neverAnswered() {
         return vitality == Vitality.STARTING
                 && !loads()
                 && pod.filter(view -> view.trouble().isEmpty()).isPresent();
@@ -333,7 +336,7 @@ public record Member(
     }
 
     /** True if the replica's link to its primary has been down for 10 s or longer. */
-    public boolean hasLostPrimary() {
+    public boolean isLongWithoutLink() {
         return secondsWithoutLink()
                 .filter(seconds -> seconds >= FINDING_SECONDS)
                 .isPresent();

@@ -56,7 +56,7 @@ public final class ForgetRule implements Rule.Repair {
                 draft.waitUntil(situation.quorum());
                 return;
             }
-            if (!dead(id, lines, situation)) {
+            if (!mayBeForgotten(id, lines, situation)) {
                 draft.waitUntil("it is certain that " + node + " has stopped");
                 return;
             }
@@ -110,7 +110,7 @@ public final class ForgetRule implements Rule.Repair {
                 && situation.members().values().stream().anyMatch(Member::silent);
     }
 
-    private static boolean dead(NodeId id, List<MemberBelief> lines, Situation situation) {
+    private static boolean mayBeForgotten(NodeId id, List<MemberBelief> lines, Situation situation) {
         if (isComingBack(id, situation)) {
             return false;
         }
@@ -120,7 +120,7 @@ public final class ForgetRule implements Rule.Repair {
         if (member != null) {
             boolean maybeFollowed = situation.shardOf(member).members().stream().anyMatch(Member::unheard);
             boolean gone = member.pod().isEmpty() || situation.missing().isHeldByFinalizer(member);
-            return gone && !maybeFollowed && (unreachable || situation.deaths().seenToEnd(member));
+            return gone && !maybeFollowed && (unreachable || situation.deaths().podWasSeenFinished(member));
         }
         return unreachable && lines.stream().noneMatch(line -> mayBeOurs(line, situation));
     }

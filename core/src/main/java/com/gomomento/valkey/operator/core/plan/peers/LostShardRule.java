@@ -41,7 +41,7 @@ public final class LostShardRule implements Rule.Repair {
             Optional<Member> dead = situation.lost(id);
             boolean candidate = !situation.cluster().servedSlots().containsAll(slots)
                     && !situation.standingById().containsKey(id);
-            boolean ended = dead.map(Member::ended).orElseGet(() -> unreachable(id, situation));
+            boolean ended = dead.map(Member::ended).orElseGet(() -> isDeadInAllViews(id, situation));
             if (candidate
                     && ended
                     && noCopyLeft(id, dead, situation, draft)
@@ -52,7 +52,7 @@ public final class LostShardRule implements Rule.Repair {
     }
 
     /** True if every node that lists this one holds it dead, or has no link to it. */
-    private static boolean unreachable(NodeId id, Situation situation) {
+    private static boolean isDeadInAllViews(NodeId id, Situation situation) {
         return situation.answers().stream().allMatch(answer -> !answer.view().lists(id) || Guards.dead(answer, id));
     }
 
@@ -98,7 +98,7 @@ public final class LostShardRule implements Rule.Repair {
     }
 
     private static void giveUp(NodeId id, SlotSet slots, Optional<Member> dead, Situation situation, Draft draft) {
-        if (!unreachable(id, situation)) {
+        if (!isDeadInAllViews(id, situation)) {
             // Its pod may have been deleted by force while the server runs on.
             draft.because(
                     Reason.Kind.UNSERVED,

@@ -54,7 +54,7 @@ public final class UnreachableMemberRule implements Rule.Repair {
         for (Member member : situation.members().values()) {
             if (member.vitality() == Member.Vitality.STARTING) {
                 giveUpUnclaimed(member, situation, draft);
-                giveUpUnreached(member, situation, draft);
+                giveUpNeverAnswered(member, situation, draft);
             }
             if (!member.silent() || member.nodeId().isEmpty()) {
                 continue;
@@ -126,10 +126,10 @@ public final class UnreachableMemberRule implements Rule.Repair {
      * Replaces a pod that has never answered, long after its creation. No network reaches the pods of its Kubernetes node, or it never
      * gets an address.
      */
-    private static void giveUpUnreached(Member member, Situation situation, Draft draft) {
+    private static void giveUpNeverAnswered(Member member, Situation situation, Draft draft) {
         PodView pod = member.pod().orElseThrow();
         boolean replaced = situation.shardOf(member).replaced().stream().anyMatch(member::is);
-        if (!member.unreached() || replaced || situation.live().isEmpty()) {
+        if (!member.neverAnswered() || replaced || situation.live().isEmpty()) {
             return;
         }
         // Does not use the API server's clock alone. If the operator's ran ahead of it, every pod would be given up

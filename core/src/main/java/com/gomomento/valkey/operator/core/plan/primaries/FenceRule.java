@@ -43,7 +43,7 @@ public final class FenceRule implements Rule.Repair {
             if (!member.silent()) {
                 continue;
             }
-            if (UnreachablePrimary.isLostWithNode(member, situation)) {
+            if (UnreachablePrimary.isOnLostNodeAndMissed(member, situation)) {
                 draft.tellOnce(
                         member.name().value(),
                         "lost",
@@ -63,7 +63,7 @@ public final class FenceRule implements Rule.Repair {
                 // No watch reports that the replicas miss it.
                 draft.wakeWhenNoticed();
             }
-            if (!UnreachablePrimary.abandoned(member, situation)
+            if (!UnreachablePrimary.isAbandonedWithoutVote(member, situation)
                     && !UnreachablePrimary.isUnreadyAndMissed(member, situation)) {
                 continue;
             }

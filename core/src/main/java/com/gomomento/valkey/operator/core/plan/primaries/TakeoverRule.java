@@ -223,7 +223,8 @@ public final class TakeoverRule implements Rule.Repair {
         long alive = voters.stream()
                 .filter(line -> mayBeAlive(line.id(), replica, situation)
                         && !UnreachablePrimary.isOnLostNode(line.id(), situation)
-                        && (line.health() == Health.OK || !UnreachablePrimary.outOfReach(line.id(), situation)))
+                        && (line.health() == Health.OK
+                                || !UnreachablePrimary.isUnreadyAndLongSilent(line.id(), situation)))
                 .count();
         return alive >= voters.size() / 2 + 1;
     }
@@ -261,7 +262,7 @@ public final class TakeoverRule implements Rule.Repair {
                 .filter(line -> line.health() == Health.OK && line.linkUp())
                 .isPresent();
         if (lost != null) {
-            return linked && !situation.deaths().seenToEnd(lost) && !lost.isOnLostNode();
+            return linked && !situation.deaths().podWasSeenFinished(lost) && !lost.isOnLostNode();
         }
         // No member is known to have this node id. It may be a pod that has not told its id yet.
         boolean someoneUnheard = situation.members().values().stream()

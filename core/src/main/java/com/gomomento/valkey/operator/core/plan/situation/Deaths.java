@@ -75,7 +75,7 @@ public final class Deaths {
      * True if a lost member's pod was seen to end. A missing pod alone proves nothing: another operator may have created it a
      * moment ago, and the caches of pods and ValkeyNodes are not equally fresh.
      */
-    public boolean seenToEnd(Member member) {
+    public boolean podWasSeenFinished(Member member) {
         Optional<String> uid = member.record().status().podUid();
         Optional<PodView> there =
                 member.pod().filter(pod -> uid.isEmpty() || uid.get().equals(pod.uid()));

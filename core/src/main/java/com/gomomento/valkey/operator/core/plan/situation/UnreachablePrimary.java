@@ -14,7 +14,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.BiPredicate;
 
-/** Tells whether a primary that does not answer is out of reach for everybody. */
+/**
+ * Tells whether a primary that does not answer is out of reach for everybody. The table in
+ * docs/dev/FAILOVER.md#degrees-of-gone compares these predicates with those of {@link Member}, and says what each allows.
+ */
 public final class UnreachablePrimary {
 
     /** With {@code WaitForKubernetes}, a primary is given up after it was out of reach for this long. */
@@ -37,14 +40,14 @@ public final class UnreachablePrimary {
         if (!policy.isFast() || followers(primary, situation).stream().noneMatch(Member::vouchedFor)) {
             return PATIENCE;
         }
-        return isLongGone(primary, situation) ? Duration.ZERO : policy.beforeTakeover();
+        return wasMissedBeforeOperatorStarted(primary, situation) ? Duration.ZERO : policy.beforeTakeover();
     }
 
     /**
      * True if Kubernetes and all replicas have missed a primary for so long that an operator which has just started need not count anew. An
      * operator that has heard the primary must count, because clients may have reached it for just as long.
      */
-    private static boolean isLongGone(Member primary, Situation situation) {
+    private static boolean wasMissedBeforeOperatorStarted(Member primary, Situation situation) {
         Duration silence = situation.spec().failover().beforeTakeover();
         boolean wasHeard = situation.ledger().memory().containsKey(primary.name());
         // A replica counts anew when its link times out after a minute, which is just when the next operator starts.
@@ -80,7 +83,7 @@ public final class UnreachablePrimary {
      * True if a primary's Kubernetes node is lost, and a replica can take over at once. All replicas answer and miss the primary, one
      * of them was in sync until then, and too few primaries are left to vote.
      */
-    public static boolean isLostWithNode(Member primary, Situation situation) {
+    public static boolean isOnLostNodeAndMissed(Member primary, Situation situation) {
         if (!primary.isOnLostNode() || !isMissedWithoutVote(primary, situation)) {
             return false;
         }
@@ -104,9 +107,9 @@ public final class UnreachablePrimary {
                 && isMissedFor(policy.beforeTakeover(), primary, situation);
     }
 
-    /** Like {@link #abandoned} without a majority, but it holds seconds before the servers call the primary failed. */
+    /** Like {@link #isAbandonedWithoutVote}, but it holds seconds before the servers call the primary failed. */
     private static boolean isMissedWithoutVote(Member primary, Situation situation) {
-        return isMissed(primary, situation, (replica, id) -> {
+        return allReplicasAgree(primary, situation, (replica, id) -> {
             List<MemberBelief> voters = Succession.voters(replica);
             long left = voters.stream()
                     .filter(voter -> voter.health() == MemberBelief.Health.OK
@@ -127,7 +130,7 @@ public final class UnreachablePrimary {
     }
 
     /** True if a silent primary can't vote: it meets every condition for being given up, except that it may have no replica. */
-    public static boolean outOfReach(NodeId id, Situation situation) {
+    public static boolean isUnreadyAndLongSilent(NodeId id, Situation situation) {
         return situation
                 .standing(id)
                 .filter(Member::silent)
@@ -141,9 +144,9 @@ public final class UnreachablePrimary {
      * True if a member's process seems to hang, and a shard without a primary waits for it: as that primary, as a voter, or as a replica that
      * may have more data. A busy server may keep only the operator waiting, so the replicas must miss it as well.
      */
-    public static boolean hangs(Member member, Situation situation) {
+    public static boolean hangsAndBlocksShard(Member member, Situation situation) {
         return member.hangs()
-                && (abandoned(member, situation)
+                && (isAbandonedWithoutVote(member, situation)
                         || (situation.spec().failover().isFast() && isMissedWithoutVote(member, situation))
                         || situation.shards().values().stream()
                                 .filter(shard -> shard.owner().isEmpty())
@@ -163,8 +166,8 @@ public final class UnreachablePrimary {
      * True if a primary's replicas have all lost it and reach no majority that could elect them, though at least one of them has
      * recent data. A majority does not count if the user forbids elections. False if the shard has an owner.
      */
-    public static boolean abandoned(Member member, Situation situation) {
-        return isMissed(
+    public static boolean isAbandonedWithoutVote(Member member, Situation situation) {
+        return allReplicasAgree(
                 member,
                 situation,
                 (replica, id) -> Guards.abandoned(replica.answer().orElseThrow(), id)
@@ -180,7 +183,7 @@ public final class UnreachablePrimary {
                         .isPresent();
     }
 
-    private static boolean isMissed(Member member, Situation situation, BiPredicate<Member, NodeId> byReplica) {
+    private static boolean allReplicasAgree(Member member, Situation situation, BiPredicate<Member, NodeId> byReplica) {
         if (member.pod().isEmpty()
                 || member.nodeId().isEmpty()
                 || situation.shardOf(member).owner().isPresent()) {
@@ -208,7 +211,7 @@ public final class UnreachablePrimary {
      * Returns since when a primary is out of reach. An operator that was lost with the same Kubernetes node, and has just started
      * elsewhere, noticed it late. Then the time that Kubernetes reports counts, if it is at most 2 min earlier.
      */
-    private static Instant lostSince(Member primary, Situation situation) {
+    private static Instant silenceBegan(Member primary, Situation situation) {
         Instant noticed = situation.missing().silentSince(primary);
         return primary.pod()
                 .flatMap(PodView::unreadySince)
@@ -218,8 +221,8 @@ public final class UnreachablePrimary {
 
     /** True if this replica's pod stays, and the engine would elect it: it had all but the last changes when its primary fell silent. */
     private static boolean isElectable(Member replica, Member primary, Situation situation) {
-        long silentSeconds =
-                Duration.between(lostSince(primary, situation), situation.now()).toSeconds();
+        long silentSeconds = Duration.between(silenceBegan(primary, situation), situation.now())
+                .toSeconds();
         return keepsCopy(replica)
                 && replica.answer()
                         .flatMap(Reachable::replication)

@@ -210,13 +210,13 @@ public final class ViewAgreement {
      * a moment ago may go on without a whole copy, so it gets 10 s.
      */
     public static boolean cannotReadPrimary(Member member, Member owner) {
-        return member.hasLostPrimary()
+        return member.isLongWithoutLink()
                 && !Guards.canRead(member.answer().orElseThrow(), owner.answer().orElseThrow());
     }
 
     /** True if a replica has lost its link for 10 s or longer, and is to be replaced anyway. Maybe that mends it. */
     public static boolean beyondHelp(Member member, Situation situation) {
-        return !situation.inputs().isUpToDate(member) && member.hasLostPrimary();
+        return !situation.inputs().isUpToDate(member) && member.isLongWithoutLink();
     }
 
     /** True if every view gives a live member exactly the slots that it claims. */

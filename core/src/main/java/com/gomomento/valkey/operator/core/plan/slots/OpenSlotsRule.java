@@ -79,7 +79,7 @@ public final class OpenSlotsRule implements Rule.Repair {
         Optional<Member> target = known.flatMap(named -> importer(named, slots, situation));
         if (target.isPresent()) {
             move(source, target.get(), slots, situation, draft);
-        } else if (gone(peer, situation)) {
+        } else if (hasEndedWithItsShard(peer, situation)) {
             draft.because(
                     Reason.Kind.PROGRESS,
                     source.name() + " keeps " + slots.size() + " slots whose migration target is dead");
@@ -236,7 +236,7 @@ public final class OpenSlotsRule implements Rule.Repair {
                         .orElse(lead));
     }
 
-    private static boolean gone(NodeId id, Situation situation) {
+    private static boolean hasEndedWithItsShard(NodeId id, Situation situation) {
         return member(id, situation)
                 .map(member ->
                         member.ended() && situation.shardOf(member).live().isEmpty())

@@ -72,7 +72,7 @@ final class MemberDiagnosis {
             tellUnconfirmed(member, situation, draft);
             return;
         }
-        boolean missed = missed(member, situation);
+        boolean missed = getsSuccessor(member, situation);
         // A shard that stays reports crashes with their log lines. For a removed shard, this is the only line.
         if (!missed || situation.deaths().crashing(member.shard()).isEmpty()) {
             // The last log lines of a server that was told to stop explain nothing.
@@ -99,7 +99,7 @@ final class MemberDiagnosis {
     }
 
     /** True if another member takes, or has taken, the place of a lost one. A surplus member gets no successor. */
-    private static boolean missed(Member member, Situation situation) {
+    private static boolean getsSuccessor(Member member, Situation situation) {
         Shard shard = situation.shardOf(member);
         return shard.wanted()
                 && (Removal.missingSeats(shard, situation) > 0

@@ -126,7 +126,7 @@ record Outage(
     }
 
     /** Returns the members that don't answer, and may still run with the shard's data. */
-    Stream<Member> unheard(Situation situation) {
+    Stream<Member> awaitedMembers(Situation situation) {
         return members.stream()
                 .filter(member -> situation.missing().mayHoldUnseen(member) && !isAway(member, situation));
     }

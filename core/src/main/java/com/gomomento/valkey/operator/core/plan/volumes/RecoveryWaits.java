@@ -73,7 +73,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
     }
 
     private boolean forAnAnswer() {
-        return because(outage.unheard(situation)
+        return because(outage.awaitedMembers(situation)
                 .findFirst()
                 .map(member -> "shard " + outage.shard().index() + " has no primary; waiting to hear from "
                         + member.name() + ", which may hold its data"));

@@ -152,7 +152,7 @@ final class Rejoin {
         if (situation.spec().isStandalone() && situation.complete()) {
             return Optional.of("the old primary is known to have stopped");
         }
-        return outage.unheard(situation)
+        return outage.awaitedMembers(situation)
                 .filter(other -> !other.is(member))
                 .map(other -> other.name() + " answers")
                 .findFirst();

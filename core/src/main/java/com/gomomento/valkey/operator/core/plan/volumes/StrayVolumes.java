@@ -45,7 +45,7 @@ final class StrayVolumes {
         if (led.isEmpty() && VolumeNotes.standing(volume) == VolumeNotes.Standing.CURRENT) {
             led = VolumeNotes.position(volume);
         }
-        return led.filter(position -> position.role() == Role.PRIMARY && isAbandoned(position.slots(), situation))
+        return led.filter(position -> position.role() == Role.PRIMARY && haveNoLiveCopy(position.slots(), situation))
                 .isPresent();
     }
 
@@ -93,7 +93,7 @@ final class StrayVolumes {
                         .isEmpty());
     }
 
-    private static boolean isAbandoned(SlotSet slots, Situation situation) {
+    private static boolean haveNoLiveCopy(SlotSet slots, Situation situation) {
         return !slots.isEmpty()
                 && !slots.intersects(situation.missing().servedInAll())
                 && situation.live().stream()
@@ -129,7 +129,7 @@ final class StrayVolumes {
         return mates.stream()
                 .anyMatch(mate -> mate.isOfPrimary()
                         && (candidate.led() || (candidate.epoch() > mate.epoch() && !skipped.has(mate.volume())))
-                        && isAbandoned(mate.slots(), situation)
+                        && haveNoLiveCopy(mate.slots(), situation)
                         && !mate.slots().intersects(elsewhere));
     }
 

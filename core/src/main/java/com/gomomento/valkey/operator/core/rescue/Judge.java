@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction.Failover;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -96,22 +97,34 @@ public final class Judge {
 
     /** Judges all signs of the end of {@code primary}. */
     public static Verdict of(Suspect primary, Evidence evidence, Instant now) {
-        return ofSign(evidence.sign())
-                .or(() -> isFresh(evidence, now)
-                        ? Optional.empty()
-                        : Optional.of(new Verdict.LookAgain("the evidence is old")))
-                .or(() -> primary.siblings().stream()
-                        .flatMap(name -> objection(name, primary, evidence).stream())
-                        .findFirst())
-                .or(() -> evidence.callers().entrySet().stream()
-                        .filter(witness -> witness.getValue().contains(primary.id()))
-                        .findFirst()
-                        .map(witness ->
-                                new Verdict.LookAgain(witness.getKey() + " still has a bus connection from it")))
-                .or(() -> replicas(primary, evidence.siblings()).entrySet().stream()
-                        .filter(replica -> link(replica.getValue()).copied())
-                        .max(Heir.BY_DATA)
-                        .map(heir -> promote(heir.getKey(), heir.getValue(), primary, evidence, now)))
+        Optional<Verdict> ofSign = ofSign(evidence.sign());
+        if (ofSign.isPresent()) {
+            return ofSign.get();
+        }
+        if (!isFresh(evidence, now)) {
+            // The operator may have stood still since it asked. Meanwhile the replicas may have found their primary
+            // again, or Valkey may have elected one of them. An order on the old answers could then replace a primary
+            // that takes writes.
+            return new Verdict.LookAgain("the evidence is old");
+        }
+        for (NodeName sibling : primary.siblings()) {
+            Optional<Verdict> objection = objection(sibling, primary, evidence);
+            if (objection.isPresent()) {
+                return objection.get();
+            }
+        }
+        for (Map.Entry<NodeName, Set<NodeId>> witness : evidence.callers().entrySet()) {
+            if (witness.getValue().contains(primary.id())) {
+                // A firewall can refuse the operator and the replicas while the primary serves on. The other primaries
+                // grant a forced election without a check of their own. So the replica would win, and the primary would
+                // drop all writes that it has taken since the replica's link went down.
+                return new Verdict.LookAgain(witness.getKey() + " still has a bus connection from it");
+            }
+        }
+        return replicas(primary, evidence.siblings()).entrySet().stream()
+                .filter(replica -> link(replica.getValue()).copied())
+                .max(Heir.BY_DATA)
+                .map(heir -> promote(heir.getKey(), heir.getValue(), primary, evidence, now))
                 .orElse(new Verdict.Leave("no replica has its data"));
     }
 
@@ -127,6 +140,8 @@ public final class Judge {
     /** Returns what speaks against a promotion in the answer of one sibling. */
     private static Optional<Verdict> objection(NodeName name, Suspect primary, Evidence evidence) {
         if (!(evidence.siblings().get(name) instanceof Reachable sibling)) {
+            // A silent replica may have received more from the primary than the replicas that answer. If one of those
+            // were promoted, the silent replica would follow it later, and drop the additional writes.
             return refuses(name, evidence)
                     ? Optional.empty()
                     : Optional.of(new Verdict.LookAgain(name + " does not answer and may have more data"));
@@ -138,6 +153,9 @@ public final class Judge {
             return Optional.empty();
         }
         if (link(sibling).up() || link(sibling).syncing()) {
+            // Either the primary still runs, or its last writes are still on their way to this replica. In the second
+            // case the offset of the replica will grow, so a choice by the present offsets could promote a replica with
+            // less data.
             return Optional.of(new Verdict.LookAgain(name + " has not lost its link yet"));
         }
         return evidence.callers().containsKey(name)
@@ -148,6 +166,8 @@ public final class Judge {
     private static Verdict promote(NodeName name, Reachable heir, Suspect primary, Evidence evidence, Instant now) {
         long down = link(heir).downSeconds().orElseThrow();
         if (down > Duration.between(evidence.sign().at(), now).toSeconds() + ROUNDING_SECONDS) {
+            // The replica had lost its link before the primary ended, so it lacks the writes of that time. A forced
+            // election would skip Valkey's check that a replica's data is recent enough.
             return new Verdict.Leave(name + " had lost its link " + down + " s ago");
         }
         List<MemberBelief> voters = heir.view().voters();
@@ -166,6 +186,10 @@ public final class Judge {
                 .map(MemberBelief::id)
                 .toList();
         if (reached < majority) {
+            // The operator and the replica may share a Kubernetes node that is cut off. They then see what they would
+            // see if this primary and the voters had all died. A takeover without votes would create a second primary
+            // with a higher epoch. When the network is back, the first primary would follow it, and drop all writes
+            // since the partition began.
             return others.size() - ended.size() >= majority
                     ? new Verdict.LookAgain("it is unclear whether enough primaries are left to vote")
                     : new Verdict.Leave(
@@ -176,6 +200,8 @@ public final class Judge {
                 .filter(witness -> evidence.callers().containsKey(witness))
                 .count();
         if (evidence.sign() instanceof Evidence.HungUp && agreeing < Math.min(majority, ENOUGH_WITNESSES)) {
+            // A witness that does not answer may be on the primary's side of a network partition, and still be
+            // connected to it. If its silence counted as agreement, the operator could have a living primary replaced.
             return new Verdict.LookAgain("too few primaries have said that they lost it");
         }
         boolean second = ended.stream().anyMatch(other -> other.compareTo(primary.id()) < 0);

@@ -66,6 +66,9 @@ public final class Lineage {
                 }
             });
         }
+        // The answers are not from the same moment. A server may answer as a replica, and be promoted by another
+        // operator just afterwards. If its old answer counted, the new term would seem to have no primary. This
+        // operator would then promote another replica, and stop the first one with the writes that it has taken.
         servers.stream().filter(this::wasPromotedSince).forEach(server -> this.reports.put(server.name(), OVERTAKEN));
         servers.removeIf(this::wasPromotedSince);
         this.winner = judge();
@@ -93,6 +96,9 @@ public final class Lineage {
                         .orElse(-1L));
         Optional<Term> answering =
                 servers.stream().flatMap(server -> termLedBy(server).stream()).max(byRank);
+        // An old primary may return from a network partition while its successor is silent or has ended. If only the
+        // primaries that answer counted, the old term would win. The successor's replicas would then be told to copy
+        // the old primary, and would drop all writes of the later term.
         Stream<Term> absent = terms.values().stream()
                 .filter(term -> server(term.primary()).isEmpty())
                 .filter(term -> mayRun(term.primary()) || livesOn(term, answering));

@@ -67,7 +67,10 @@ public final class FenceRule implements Rule.Repair {
                     && !UnreachablePrimary.isUnreadyAndMissed(member, situation)) {
                 continue;
             }
-            // A Ready primary may serve clients that the operator does not see, even if it seems to hang.
+            // The operator and the replicas may be the ones that are cut off, while the primary serves clients on the
+            // other side of a network partition. To them, that can even look like a process that hangs. If the pod were
+            // deleted now, its kubelet would end a working primary, and a replica would take over without the writes
+            // since the partition began. Only the kubelet's probe does not pass through the operator's network.
             if (member.vouchedFor()) {
                 draft.waitUntil(
                         "Kubernetes no longer calls " + member.name() + " Ready, because it may still serve clients");

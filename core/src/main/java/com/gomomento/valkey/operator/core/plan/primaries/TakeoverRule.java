@@ -89,7 +89,8 @@ public final class TakeoverRule implements Rule.Repair {
                                 && !mayBeAlive(id, member, situation))
                         .isPresent())
                 .max(BY_DATA);
-        // A silent sibling may know of slots, and have their data.
+        // This replica may not have heard yet that its primary owned slots, while a silent sibling knows it and has
+        // their data. If this replica took over now, the shard would have a primary without those slots.
         if (orphan.isEmpty() || betterMayReturn(shard, Instant.MIN, situation)) {
             return;
         }
@@ -103,7 +104,10 @@ public final class TakeoverRule implements Rule.Repair {
     }
 
     private static void decide(Shard shard, List<Member> followers, Situation situation, Draft draft) {
-        // A primary that was outvoted has an offset of another history. The engine would not elect it either.
+        // Suppose that a primary was outvoted behind a network partition, and went on taking writes there. It returns
+        // as a replica, and its successor dies before the full sync is over. Its offset may be the highest, but it
+        // counts the writes of another history. If the offset alone decided, this server would take over, and the other
+        // replicas would drop everything that the successor has written.
         Member best = followers.stream()
                 .max(Comparator.comparing(
                                 (Member member) -> hasOwnHistory(member, followers, situation),
@@ -118,6 +122,8 @@ public final class TakeoverRule implements Rule.Repair {
         boolean alone = Succession.voters(best).size() == 1;
         String why;
         if (misled) {
+            // A replica keeps connecting to the address of its dead primary. If the operator waited for an election,
+            // the replica could reach the new server at that address first, and replace its data with that server's.
             why = "another server has the old primary's IP address, so the replicas would copy its data";
         } else if (forbidden) {
             why = "cluster-replica-no-failover keeps its replicas from being elected";
@@ -149,10 +155,16 @@ public final class TakeoverRule implements Rule.Repair {
             }
         } else if (betterMayReturn(shard, situation.missing().missedSince(primary), situation)
                 || siblingLoadsNewerData(shard, best, situation)) {
+            // A sibling that is silent or loads may have more data than the best replica that answers. After a
+            // takeover, that sibling would copy the new primary, and drop the additional writes.
             draft.because(
                     Reason.Kind.UNSERVED, withoutPrimary + "; waiting a moment for a replica that may have newer data");
             draft.wakeWhenNoticed();
         } else if (beyond.isPresent()) {
+            // Suppose that the operator and this replica are cut off together. The primary serves on for a while, and
+            // then ends. Its other replica has all writes of that time, and may have been elected. A takeover here
+            // would create a second primary with older data. If its epoch were the higher one, those writes would be
+            // erased when the network is back.
             draft.because(
                     Reason.Kind.UNSERVED,
                     "shard " + shard.id().index() + " has no primary that the operator reaches, but pod "
@@ -262,6 +274,10 @@ public final class TakeoverRule implements Rule.Repair {
                 .filter(line -> line.health() == Health.OK && line.linkUp())
                 .isPresent();
         if (lost != null) {
+            // A pod that is missing from the cache may be new, and the server of a deleted pod may run on. While the
+            // replica has a healthy link to the primary, a takeover could replace a server that takes writes. But
+            // servers believe in a link for some seconds after a death, so direct evidence of the end overrules the
+            // link.
             return linked && !situation.deaths().podWasSeenFinished(lost) && !lost.isOnLostNode();
         }
         // No member is known to have this node id. It may be a pod that has not told its id yet.

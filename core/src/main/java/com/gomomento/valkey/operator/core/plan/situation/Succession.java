@@ -35,8 +35,9 @@ public final class Succession {
         if (module.isPresent()) {
             return module;
         }
-        // Any full sync leaves the volume without the data for a while. A primary that may end at any moment can't wait
-        // for that.
+        // After a full sync, a replica's volume lacks the data until the replica has rewritten its append-only file. If
+        // the replica became the primary before that, it would acknowledge writes that a start from its volume could
+        // not bring back. A primary that outlives its pod may end at any moment, so it can't wait for the file.
         if (member.hasVolume() && !member.isOnDisk() && !owner.outlivesPod()) {
             return Optional.of(member.name() + " has written its append-only file");
         }

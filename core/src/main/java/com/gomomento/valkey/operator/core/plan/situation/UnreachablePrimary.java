@@ -50,7 +50,9 @@ public final class UnreachablePrimary {
     private static boolean wasMissedBeforeOperatorStarted(Member primary, Situation situation) {
         Duration silence = situation.spec().failover().beforeTakeover();
         boolean wasHeard = situation.ledger().memory().containsKey(primary.name());
-        // A replica counts anew when its link times out after a minute, which is just when the next operator starts.
+        // Suppose that the only operator has died with the primary's Kubernetes node. The next operator starts about a
+        // minute later. At about that time the replication link times out, and the replica counts its silent seconds
+        // from zero again. If the replica had to count 30 s more, this shortcut would hardly ever apply.
         Duration missed =
                 dropsPackets(primary) && situation.isOnUnreadyMachine(primary) ? silence : PATIENCE.plus(silence);
         return !wasHeard
@@ -89,6 +91,9 @@ public final class UnreachablePrimary {
         }
         Duration silence =
                 primary.pod().flatMap(pod -> pod.details().nodeSilence()).orElseThrow();
+        // A silent replica may have writes that the other replicas lack, even if it is on the lost Kubernetes node. If
+        // the primary's pod were deleted at once, one of the others could take over. The silent replica would then drop
+        // those writes in a full sync when the network is back.
         return situation.shardOf(primary).members().stream().noneMatch(member -> member.silent() && !member.is(primary))
                 && followers(primary, situation).stream()
                         .anyMatch(replica -> keepsCopy(replica)
@@ -191,6 +196,9 @@ public final class UnreachablePrimary {
         }
         NodeId id = member.nodeId().get();
         List<Member> followers = followers(member, situation);
+        // The deletion of its pod ends a primary for good, although it may only be frozen or cut off. If every replica
+        // had fallen behind before the silence, the writes since then would be lost with the primary. And if one
+        // replica still hears the primary, then the primary is alive, and may be serving clients.
         return !situation.believedSlots(id).isEmpty()
                 && followers.stream().anyMatch(other -> isElectable(other, member, situation))
                 && followers.stream().allMatch(other -> byReplica.test(other, id));
@@ -212,6 +220,9 @@ public final class UnreachablePrimary {
      * elsewhere, noticed it late. Then the time that Kubernetes reports counts, if it is at most 2 min earlier.
      */
     private static Instant silenceBegan(Member primary, Situation situation) {
+        // When the next operator starts, the replica has already been without its primary for a minute. If the silence
+        // counted only from now, the replica would seem to have fallen behind a minute before the failure. No primary
+        // is given up for such a replica, so the shard would stay down until Kubernetes evicts the pod.
         Instant noticed = situation.missing().silentSince(primary);
         return primary.pod()
                 .flatMap(PodView::unreadySince)
@@ -223,11 +234,12 @@ public final class UnreachablePrimary {
     private static boolean isElectable(Member replica, Member primary, Situation situation) {
         long silentSeconds = Duration.between(silenceBegan(primary, situation), situation.now())
                 .toSeconds();
+        // After a standalone failover, a replica may still try the address of the earlier primary. It then lacks all
+        // writes since that failover. If it counted, the operator would delete the pod of the present primary, and
+        // promote a replica without those writes.
         return keepsCopy(replica)
                 && replica.answer()
                         .flatMap(Reachable::replication)
-                        // After a standalone failover, a replica may still wait for the earlier primary, and lack all
-                        // writes since.
                         .filter(link -> !situation.spec().isStandalone()
                                 || primary.pod()
                                         .flatMap(PodView::ip)

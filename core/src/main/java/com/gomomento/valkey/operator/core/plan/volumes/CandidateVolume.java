@@ -35,6 +35,9 @@ record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Positi
         Optional<Reading> reading = VolumeReaders.current(volume, situation)
                 .flatMap(VolumeReader::result)
                 .flatMap(Reading::parse);
+        // A replica may be elected just before a power cut, so that no operator notes it. If the note on the claim came
+        // first, its volume would rank below that of the old primary, and the shard would start without the writes
+        // since the election.
         Optional<Position> position = reading.flatMap(Reading::nodes)
                 .map(Reading.Nodes::position)
                 .or(() -> PrimaryEndpointSlice.correction(volume, situation))
@@ -44,6 +47,9 @@ record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Positi
 
     /** Returns how complete the data is; empty if the volume was not read. The empty volume of a primary that never had a write is complete. */
     Optional<Reading.State> state() {
+        // A disk that was wiped has no data either, and its claim still says that it was complete. If it counted as
+        // complete, it could outrank the volume of a replica. The shard would then start empty, and nothing would
+        // report the loss.
         return reading.map(Reading::state)
                 .map(state -> state == Reading.State.BLANK
                                 && VolumeNotes.has(volume, VolumeNotes.COMPLETE)

@@ -93,12 +93,15 @@ record Doubt(Instant since, Was was, Optional<Instant> lostAt, long offset, long
     }
 
     /**
-     * Returns this doubt, or {@code fresh} if that is better founded. When its link breaks or times out, a replica starts its count of silent
-     * seconds again, although it has heard nothing. So a later time needs proof, which is usually an offset that has grown.
+     * Returns this doubt, or {@code fresh} if that is better founded.
      *
      * @param sameMachine true if the replicas run on the server's Kubernetes node, so that no network partition was between them
      */
     Doubt updatedBy(Doubt fresh, boolean sameMachine) {
+        // When its link breaks or times out, a replica counts its silent seconds from zero again, although it has heard
+        // nothing. If the doubt moved to that later time, the primary's writes up to then would count as received, and
+        // its volume could be deleted with them. So a later time needs proof, which is usually an offset that has
+        // grown.
         boolean credible = offset > 0 || sameMachine || fresh.since.isBefore(since);
         return fresh.offset > offset && credible ? fresh : this;
     }
@@ -184,21 +187,23 @@ record Doubt(Instant since, Was was, Optional<Instant> lostAt, long offset, long
             return false;
         }
         if (candidate.led() && candidate.slots().isEmpty()) {
-            // An old primary that hears of its successor may drop its keys and stay a primary.
-            // Its append-only file still has the writes from before.
+            // An old primary that hears of its successor may drop its keys and stay a primary without slots. Its
+            // append-only file still has the writes from before. If it counted as a primary whose slots were moved
+            // away, those writes would be deleted.
             return later && was == Was.PRIMARY && since.isAfter(EVER);
         }
         if (candidate.led()) {
             return later || was != Was.PRIMARY;
         }
         if (candidate.nodes().isEmpty()) {
-            // A power cut may have emptied the nodes.conf of an elected replica.
-            // A standalone server never has that file.
+            // A power cut may have emptied the nodes.conf of a replica that was elected out of sight, so later writes
+            // may be its own. A standalone server never has that file, and no standalone replica takes over by itself.
             return later && (was == Was.PRIMARY || !situation.spec().isStandalone());
         }
-        // When a network partition ends, an old primary becomes a replica at once. Its kubelet may end it at any moment
-        // after that. Its files have its own writes until a full sync has replaced their base. A base from before the
-        // loss of its pod is from its own rewrite.
+        // When a network partition ends, an old primary becomes a replica at once, and its kubelet may end it at any
+        // moment after that. Its nodes.conf is then a replica's, but its append-only file has its own writes until a
+        // full sync has replaced the base. If the role alone decided, the volume would be deleted with those writes. A
+        // base from before the loss of the pod is from the server's own rewrite, and shows no full sync.
         boolean replaced = candidate.isComplete()
                 && lostAt.isPresent()
                 && !files.baseWrittenAt().isBefore(lostAt.get());

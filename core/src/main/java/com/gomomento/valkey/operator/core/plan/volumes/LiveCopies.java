@@ -26,6 +26,9 @@ final class LiveCopies {
         SlotSet noted = SlotSet.union(volumes.stream()
                 .flatMap(volume -> VolumeNotes.position(volume).map(Position::slots).stream())
                 .toList());
+        // A replica can be in sync and still lack this shard's newest data. It may have copied another shard or an
+        // empty pod, or it may have missed the last primary. If it counted as a live copy, no volume would start, and
+        // the shard would go on empty or with older data beside a complete volume.
         Predicate<Member> counts = member -> !hasOtherSlots(member, noted, situation)
                 && !followsEmptyPrimary(member, situation)
                 && !isBehindAVolume(member, skipped, situation)

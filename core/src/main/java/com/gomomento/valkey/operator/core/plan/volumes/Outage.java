@@ -41,7 +41,9 @@ record Outage(
 
     /** Returns the shards that may have slots or keys which no live server has, in the order of their ids. */
     static List<Outage> all(Situation situation, SkippedVolumes skipped) {
-        // The target of a move has keys of slots that it does not own yet.
+        // Keys can be missing although every slot is served. The source of a move deletes each key that it has handed
+        // over, and the target has these keys before it owns their slot. If the target dies and its shard had no
+        // outage, its volume would never start, and the keys that have moved would be lost.
         boolean whole = situation.missing().servedInAll().equals(SlotSet.ALL)
                 && situation.cluster().moving().stream().allMatch(id -> Succession.isLive(id, situation));
         if (whole || !situation.formed()) {
@@ -65,6 +67,9 @@ record Outage(
                 .isEmpty()) {
             return Optional.of(of(members, volumes, skipped, situation));
         }
+        // A replica that a network partition has kept ignorant can be elected with only some of the slots of its dead
+        // primary. The shard then has a live copy, but the other slots are only on the dead primary's volume. Without
+        // an outage for that volume, those slots would come back empty.
         List<Volume> displaced = volumes.stream()
                 .filter(volume -> !skipped.has(volume) && StrayVolumes.isDisplaced(volume, situation))
                 .toList();
@@ -142,11 +147,12 @@ record Outage(
 
     /** Returns the newest role, epoch and slots of the shard's primary that any volume records, even a volume on which no server can start. */
     Optional<Position> lastPosition() {
+        // A new, empty server is a primary without slots, and its epoch rises when it collides with the epoch of
+        // another server. If its blank volume counted, it could have the highest epoch, and the shard would seem to
+        // have no slots. Another shard could then start with slots that this shard still has.
         return starting.flatMap(Member::start)
                 .map(Start::position)
                 .or(() -> own.stream()
-                        // A new server is a primary without slots, too, and its epoch rises when it collides with
-                        // another's.
                         .filter(candidate -> !candidate.slots().isEmpty() || (candidate.led() && !candidate.isBlank()))
                         .max(Comparator.comparingLong(CandidateVolume::epoch).thenComparing(CandidateVolume::led))
                         .flatMap(CandidateVolume::position));

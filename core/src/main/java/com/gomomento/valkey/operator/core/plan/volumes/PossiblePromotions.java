@@ -104,12 +104,18 @@ record PossiblePromotions(Situation situation, List<Outage> outages) {
         long unheard = voters.stream()
                 .filter(shard -> !knowsOfElection.containsKey(shard))
                 .count();
+        // An election needs the votes of most primaries, and each voter writes the election's epoch to its disk first.
+        // So an election is ruled out only if no shard knows of one, and the shards that can't be heard are no
+        // majority. Otherwise the unread volume may be the winner's, and a start from the old primary's volume would
+        // lack the winner's writes.
         return knowsOfElection.containsValue(true) || 2 * unheard > voters.size();
     }
 
     /** Returns whether a live primary knows of an election that the best volume does not. Empty if it can't know. */
     private Optional<Boolean> testimony(Member primary, CandidateVolume best) {
-        // A primary with a later epoch may have been a replica then, cut off from those that voted.
+        // A primary with a later epoch may have been a replica at the time, and cut off from the primaries that voted.
+        // It then knows of no election, although one was held. If it counted as a witness, the shard could start
+        // without the writes of the winner.
         boolean hadAVote = !isNewsTo(best, primary.self().orElseThrow().epoch().value());
         return primary.answer()
                 .orElseThrow()

@@ -83,6 +83,9 @@ public final class RecoveryRule implements Rule.Repair {
             }
         }
         if (!decided.isEmpty() && awaitsOthers(outages, skipped, situation)) {
+            // A volume that is still being read can change the decision. It may be that of a replica whose takeover was
+            // never noted, or it may show that slots have moved to another shard. A start before that reading could use
+            // older data, or claim slots whose keys are elsewhere.
             decided.forEach(outage -> draft.volumes().recover(outage.shard()));
             draft.because(Reason.Kind.UNSERVED, RecoveryWaits.READING);
         } else if (!decided.isEmpty()) {
@@ -156,11 +159,14 @@ public final class RecoveryRule implements Rule.Repair {
         if (best.isOfPrimary()) {
             draft.volumes().note(best.volume(), VolumeNotes.EARLIER_EPOCH, Long.toString(nodes.currentEpoch()));
         }
-        // Its files may still have slots of the live primary. With those in its note, it would count as superseded.
+        // The files of a displaced volume may still list slots that the live primary has by now. With those slots in
+        // its note, the volume would count as superseded, although only it has the data of its other slots.
         if (StrayVolumes.isDisplaced(best.volume(), situation)) {
             return;
         }
-        // The note may be from before an election, and another power cut may leave nodes.conf unreadable.
+        // The volume's server may have been elected unseen, so that its note still calls it a replica. A second power
+        // cut may leave nodes.conf unreadable. With the old note, this volume would then rank below that of the old
+        // primary, and the shard would start from older data.
         draft.volumes().note(best.volume(), VolumeNotes.POSITION, VolumeNotes.text(nodes.position()));
     }
 
@@ -199,12 +205,18 @@ public final class RecoveryRule implements Rule.Repair {
             return Optional.of("the back-off after its last crash is over");
         }
         if (NewMembers.addressIsWatched(situation, draft)) {
+            // The new pod could get the address of a dead primary. A replica that still connects to that address would
+            // take the new server for its primary, and replace its own data with a copy of that server's.
             return Optional.of("no replica tries to reach a dead primary any more");
         }
         if (StrayVolumes.lacksNote(outage, start)
                 || outage.own().stream()
                         .anyMatch(candidate -> PrimaryEndpointSlice.correction(candidate.volume(), situation)
                                 .isPresent())) {
+            // A standalone start overwrites the EndpointSlice, which may be the only record of the last primary. If the
+            // claims did not say the same by then, that primary's volume would rank as a replica's after another power
+            // cut. In a shard with two primaries, the note of the second may still list slots of this start. Its volume
+            // would then count as superseded, and its own slots would come back empty.
             return Optional.of("the PersistentVolumeClaims say which was the last primary's");
         }
         return Optional.empty();

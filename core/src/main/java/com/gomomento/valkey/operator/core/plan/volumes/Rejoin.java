@@ -33,6 +33,9 @@ final class Rejoin {
                     .findFirst()
                     .flatMap(Outage::starting);
             if (chosen.isEmpty() && LiveCopies.restsOnUnseenCopy(shard, situation)) {
+                // When the Kubernetes node of a replaced primary comes back, its peers reach that server for a moment.
+                // The shard then seems to have a live copy, and its outage seems to be over. If the operator trusted
+                // that, it would delete the pod that has just loaded the newest volume.
                 continue;
             }
             for (Member member : shard.standing()) {

@@ -97,6 +97,8 @@ public final class RetireVolumesRule implements Rule.Repair {
                 .orElseGet(() ->
                         situation.live().stream().filter(Member::ownsSlots).toList());
         List<NodeName> names = witnesses.stream().map(Member::name).toList();
+        // After a failover, the new primary's volume may be the only other one with the shard's data. If all unused
+        // volumes were deleted now and that disk failed, too, no volume would be left to start from.
         Optional<Volume> spare = unused.stream()
                 .filter(volume -> VolumeNotes.has(volume, VolumeNotes.COMPLETE) && needsSpare(shard, situation))
                 .max(Comparator.comparing((Volume volume) ->
@@ -112,6 +114,10 @@ public final class RetireVolumesRule implements Rule.Repair {
                                 + " has a higher epoch than its shard's primary, and may have other data; delete that PersistentVolumeClaim when you no longer need it");
             }
             if (Doubt.isOpen(volume, situation)) {
+                // The notes on a claim say what the operator last saw. Its server may have gone on taking writes behind
+                // a network partition, or may have been elected there. By its notes the volume looks superseded all the
+                // same. If it were deleted unread, the only copy of those writes would be gone, and nothing would
+                // report it.
                 keep(volume, obstacle, situation, draft);
             } else if (obstacle.isPresent() || spare.equals(Optional.of(volume))) {
                 draft.waitUntil(obstacle.orElse(
@@ -175,14 +181,18 @@ public final class RetireVolumesRule implements Rule.Repair {
         }
         Member owner = shard.owner().get();
         if (owner.outlivesPod() && situation.cluster().volumes().user(volume).isPresent()) {
-            // Both pods are deleted, and both servers may still run. If the primary ends first, the other server takes
-            // over, and its volume gets the newest writes.
+            // The pods of the primary and of this volume's server are both deleted, and both servers may still run. If
+            // the primary ends first, the other server takes over, and its volume gets the newest writes. If the claim
+            // had been deleted, Kubernetes would remove that volume as soon as its pod is gone.
             return Optional.of(owner.name() + " has a successor");
         }
         if (!VolumeNotesRule.isOutranked(volume, situation) || !ViewAgreement.slotsAgreed(owner, situation)) {
             return Optional.of(owner.name() + " is known to have newer data than volume " + volume.name());
         }
 
+        // The primary may have the data only in memory, because its append-only file is not complete yet. If this
+        // volume were deleted and the power failed before that file is written, the shard could have no complete
+        // volume.
         boolean onDisk = owner.isOnDisk()
                 || (!owner.hasVolume()
                         && (!VolumeNotesRule.hadData(volume)

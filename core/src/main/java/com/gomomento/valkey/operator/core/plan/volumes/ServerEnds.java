@@ -41,7 +41,10 @@ final class ServerEnds {
         } else if (Filling.hasUsers(member, situation) && doubt.isEmpty()) {
             notes.put(CLOSED, "true");
         }
-        // An answer alone settles nothing, because a replaced primary answers before it hears of its successor.
+        // A primary that was replaced behind a network partition answers the operator before it hears of its successor.
+        // If that answer ended the doubt, and the kubelet then ended the server, its volume could be deleted with the
+        // writes of the partition. So the doubt ends only when the server is in sync with another member, or when no
+        // other member can have taken over.
         List<Member> shard = situation.shardOf(member).standing();
         boolean joined = shard.stream().anyMatch(other -> other.inSyncWith(member) || member.inSyncWith(other));
         boolean alone = member.ownsSlots()
@@ -51,11 +54,14 @@ final class ServerEnds {
         if (joined || alone) {
             notes.put(Doubt.ANNOTATION, "");
         } else if (doubt.isPresent()) {
-            // A replica that was elected out of sight may be outvoted at any moment. Its note then looks like any
-            // replica's.
+            // A replica that was elected out of sight returns with slots, and may be outvoted at any moment. Its
+            // position then looks like that of any replica. So the doubt records now that the server has been a
+            // primary. Otherwise a reading could take its own writes for copies, and call the volume clean.
             notes.put(Doubt.ANNOTATION, (member.ownsSlots() ? doubt.get().ofPrimary() : doubt.get()).text());
         } else if (member.ownsSlots() && !situation.hasQuorum()) {
-            // The operator is in the minority with this primary, and the majority may elect one of its replicas.
+            // The operator is in the minority with this primary, and the majority may elect one of its replicas. That
+            // replica lacks all that the primary has written since the two lost contact. The primary's unanswered pings
+            // show that moment only while the network partition lasts, so the note is written now.
             Map<NodeId, Instant> pings =
                     member.answer().orElseThrow().load().details().unansweredPings();
             shard.stream()
@@ -99,6 +105,10 @@ final class ServerEnds {
             notes.put(Doubt.CLEAN, "true");
             return;
         }
+        // A silent primary may be taking writes behind a network partition. A silent replica may be doing so, too, if
+        // most primaries are out of sight, because they may have elected it. If they then lose their power, the old
+        // primary serves on with the same epoch. Without a doubt, the replica's volume would be deleted unread, with
+        // the writes that only it has.
         boolean mayLeadNow = member.filter(Member::silent).isPresent() && (led || !situation.hasQuorum());
         if ((lost || mayLeadNow)
                 && (Doubt.isOpen(volume, situation) || (led && wasMissedBeforeItsEnd(volume, situation)))) {
@@ -146,7 +156,9 @@ final class ServerEnds {
                 .orElse(0);
         Doubt.Was replica =
                 missed.isPresent() && isBesidePrimaries(volume, situation) ? Doubt.Was.CANDIDATE : Doubt.Was.REPLICA;
-        // Without a witness, the present is the safe choice, because a death must not look like a loss.
+        // Without a witness, nobody knows when the server was last heard. With a time that is too early, writes that
+        // its replicas did receive would look lost, and an ordinary death would be reported as a loss of data. So the
+        // doubt begins now.
         Doubt fresh =
                 Doubt.of(missed.orElse(situation.now()), led ? Doubt.Was.PRIMARY : replica, offset, volume, situation);
         boolean besideIt = replicas.stream().allMatch(its -> its.machine().equals(LastPod.machine(volume, situation)));
@@ -155,6 +167,9 @@ final class ServerEnds {
                 : fresh;
         doubt = Doubt.agreedEpoch(volume, situation).map(doubt::besidePrimaryOf).orElse(doubt);
         if (member.isPresent() && hasEndedBy(doubt.since(), member.get(), situation)) {
+            // The server ended when its peers lost contact with it, so it has taken no writes out of their sight. The
+            // note keeps the time, because a replica that turns up later may show that the contact was lost much
+            // earlier.
             notes.put(Doubt.CLEAN, Long.toString(doubt.since().getEpochSecond()));
         } else if (lost && doubt.lostAt().isEmpty()) {
             notes.put(Doubt.ANNOTATION, doubt.lostBy(situation.now()).text());

@@ -99,8 +99,11 @@ final class UnseenPromotions {
         return candidate.reading().orElseThrow().writtenAt();
     }
 
-    /** Marks the replicas that may have won an election. Shards start with higher epochs, which would hide that its winner is unknown. */
+    /** Marks the replicas that may have won an election. */
     static void noteHeirs(Stream<CandidateVolume> unread, Situation situation, Draft draft) {
+        // The only trace of the election is an epoch that servers have heard of and that no primary has. The shards
+        // that start now get higher epochs, which hide that trace. Without the mark, a shard that is decided later
+        // could start from the old primary's volume, and not wait for the winner's.
         if (electionHasNoKnownWinner(situation)) {
             unread.filter(candidate -> !candidate.led()
                             && !candidate.isSuperseded()

@@ -80,7 +80,9 @@ public final class VolumeNotesRule implements Rule.Repair {
             notes.put(VolumeNotes.MEMBER, member.name().value());
             notes.putAll(LastPod.notes(member, situation));
         });
-        // Until a server that has started on it serves, the volume is that of its earlier server.
+        // The notes describe the earlier server until a server that has started on the volume serves. Suppose that they
+        // named a new standalone server before the EndpointSlice does. After another power cut, the volume of the last
+        // primary would rank as a replica's, and the shard could start from older data.
         if (user.filter(member -> member.live() && !Outage.isStarting(member, situation))
                 .isPresent()) {
             describe(user.get(), volume, notes, situation, draft);

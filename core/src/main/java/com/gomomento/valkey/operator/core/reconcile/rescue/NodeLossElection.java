@@ -33,6 +33,9 @@ final class NodeLossElection {
     static Optional<Failover> of(Suspect primary, Observation seen, Duration silence) {
         SortedMap<NodeName, Reachable> siblings = Observations.answering(seen.reports());
         siblings.keySet().retainAll(primary.siblings());
+        // A silent replica may have more data than the replicas that answer. If one of those were elected, the silent
+        // replica would drop the additional writes when it returns. And if a sibling has slots, the shard already has a
+        // new primary.
         boolean allHeard = siblings.keySet().containsAll(primary.siblings());
         if (!allHeard
                 || siblings.values().stream()

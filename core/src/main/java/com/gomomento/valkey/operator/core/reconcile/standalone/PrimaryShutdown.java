@@ -52,7 +52,9 @@ record PrimaryShutdown(StandalonePort.Session primary, StandalonePort.Session he
                 return new ActionResult.Applied();
             }
             if (now.stopping()) {
-                // The primary also ends when only another replica has caught up.
+                // A stopping primary also ends when only another replica has caught up. The link of the chosen replica
+                // then goes down, just as if it had read everything. Without the comparison of the offsets, that
+                // replica would be promoted although it lacks the last writes.
                 return ended(primary.awaitEnd() && hasReadAll() && catchesUp(now));
             }
         }

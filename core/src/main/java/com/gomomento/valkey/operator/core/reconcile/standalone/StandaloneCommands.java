@@ -62,10 +62,12 @@ record StandaloneCommands(StandalonePort port, KnownServers known, PrimaryRoute 
                 .isPresent();
     }
 
-    /** Makes a server replicate, but only from the primary that the Service names. Another primary may yet lose to a rival with the same term. */
+    /** Makes a server replicate, but only from the primary that the Service names. */
     private ActionResult follow(StandalonePort.Session session, ValkeyAction.Replicate action) {
         Lineage lineage = known.lineage();
         if (!isPrimary(action.primary()) || !lineage.isRouted()) {
+            // Two operators can promote two servers in the same term, and clients reach only the one that gets into the
+            // EndpointSlice. A replica that followed the other server would miss all their writes.
             return new ActionResult.AlreadyDone();
         }
         StandaloneServer replica = lineage.server(action.nodeId()).orElseThrow();

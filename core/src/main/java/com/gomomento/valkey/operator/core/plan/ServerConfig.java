@@ -22,6 +22,7 @@ import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
 import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.plan.note.NodeTimeout;
+import com.gomomento.valkey.operator.core.plan.note.PingPeriod;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import com.gomomento.valkey.operator.core.plan.note.TemplateNote;
 import com.gomomento.valkey.operator.core.volume.Start;
@@ -88,7 +89,7 @@ public final class ServerConfig {
     public static final String BUFFER_LIMIT = "client-output-buffer-limit";
 
     /** Directive: what a replica does if a command of its primary fails. */
-    public static final String ON_FAILED_COMMAND = "propagation-error-behavior";
+    public static final String ON_FAILED_COMMAND = LoadDirectives.ON_FAILED_COMMAND;
 
     private static final SortedMap<String, String> MANAGED = new TreeMap<>(Map.of(
             "port", Integer.toString(CLIENT_PORT),
@@ -140,9 +141,8 @@ public final class ServerConfig {
             // After 5 s the engine declares a primary dead; see docs/adr/0006-cluster-node-timeout.md.
             NodeTimeout.DIRECTIVE,
             Long.toString(NodeTimeout.DEFAULT_MILLIS),
-            // A replica misses a silent primary after 2 s.
             PING_PERIOD,
-            "1",
+            Long.toString(PingPeriod.DEFAULT_SECONDS),
             // Live shards go on serving while another one is down.
             "cluster-require-full-coverage",
             "no",
@@ -203,7 +203,7 @@ public final class ServerConfig {
                 directives.put("databases", users.getOrDefault("databases", "16"));
             }
             if (users.keySet().stream().map(Directive::nameOf).noneMatch(PING_PERIOD::equals)) {
-                directives.put(PING_PERIOD, "1");
+                directives.put(PING_PERIOD, Long.toString(PingPeriod.DEFAULT_SECONDS));
             }
         } else if (spec.server().version().compareTo(V9_0) >= 0) {
             // An older server does not start with these.
@@ -317,6 +317,8 @@ public final class ServerConfig {
 
     /** Returns the names of the directives that a pod's server is asked for. They are the user's, and those that the operator sets. */
     public static SortedSet<String> directivesOf(PodView pod, Optional<ClusterSpec> known) {
+        // ServerTargets caches the result. Whatever this method reads from the pod must be part of the key of that
+        // cache.
         SortedSet<String> names = usersDirectives(pod, known);
         names.addAll(COPY_DEFAULTS.keySet());
         names.add(BUFFER_LIMIT);
@@ -411,7 +413,9 @@ public final class ServerConfig {
      */
     public static boolean standsForElection(ClusterSpec spec, long downSeconds) {
         long factor = number(spec, "cluster-replica-validity-factor", 10);
-        Duration limit = nodeTimeout(spec).multipliedBy(factor + 1).plusSeconds(number(spec, PING_PERIOD, 1));
+        Duration limit = nodeTimeout(spec)
+                .multipliedBy(factor + 1)
+                .plusSeconds(number(spec, PING_PERIOD, PingPeriod.DEFAULT_SECONDS));
         return factor == 0 || downSeconds <= limit.toSeconds();
     }
 

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.reconcile;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.reconcile.rescue.UrgentFailovers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -21,7 +22,6 @@ public final class RestPace {
     /** What the planner asks for while it waits for nothing. */
     static final Duration USUAL = Duration.ofSeconds(5);
 
-    private static final int LEAST_SHARDS = 3;
     private static final int MEMBERS_A_LOOK = 50;
     private static final int CLUSTERS_A_LOOK = 250;
 
@@ -41,7 +41,7 @@ public final class RestPace {
             return outcome.requeueAfter();
         }
         Optional<ClusterSpec> resting = ledger.lastGood()
-                .filter(spec -> spec.shards() >= LEAST_SHARDS
+                .filter(spec -> spec.shards() >= UrgentFailovers.LEAST_VOTERS
                         && spec.replicasPerShard() > 0
                         && !ServerConfig.forbidsElections(spec));
         if (resting.isEmpty()) {

@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 /** Chooses the replica that takes over from a primary. */
 public final class Heir {
 
-    /** Orders replicas by their offset. Of equal replicas, the first by name is the greatest, so that all operators choose the same. */
+    /**
+     * Orders replicas by their offset. Of equal replicas, the first by name is the greatest, so that all operators
+     * choose the same. {@code NodeLossElection} and {@code TakeoverRule} must keep the same order.
+     */
     static final Comparator<Map.Entry<NodeName, Reachable>> BY_DATA = Comparator.comparing(
                     (Map.Entry<NodeName, Reachable> replica) ->
                             replica.getValue().offset())

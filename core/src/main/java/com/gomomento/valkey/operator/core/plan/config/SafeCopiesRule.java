@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.note.PingPeriod;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -69,7 +70,7 @@ public final class SafeCopiesRule implements Rule.Repair {
         SortedMap<String, String> wanted = new TreeMap<>(ServerConfig.COPY_DEFAULTS);
         wanted.put(WAIT, delay(member, told, situation));
         // The pods of earlier releases have started without it.
-        wanted.put(ServerConfig.PING_PERIOD, "1");
+        wanted.put(ServerConfig.PING_PERIOD, Long.toString(PingPeriod.DEFAULT_SECONDS));
         buffer(member, told, situation).ifPresent(limit -> wanted.put(ServerConfig.BUFFER_LIMIT, limit));
 
         // A server that does not report a directive does not know it.

@@ -4,7 +4,6 @@ import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,12 +20,15 @@ public final class LoadDirectives {
     /** Directive: which keys a full server evicts. */
     public static final String POLICY = "maxmemory-policy";
 
+    /** Directive: what a server does if a command of its primary or of its append-only file fails. */
+    public static final String ON_FAILED_COMMAND = "propagation-error-behavior";
+
     private static final String CRASH_LOG = "crash-log-enabled";
     private static final String EXIT_ON_PANIC = "use-exit-on-panic";
 
     /** The server ends at the first command that fails, before it can rewrite its file. Without a crash report, its last lines have the cause. */
     private static final Map<String, String> STRICT =
-            Map.of(ServerConfig.ON_FAILED_COMMAND, "panic", CRASH_LOG, "no", EXIT_ON_PANIC, "yes");
+            Map.of(ON_FAILED_COMMAND, "panic", CRASH_LOG, "no", EXIT_ON_PANIC, "yes");
 
     private static final Map<String, String> KEEP_KEYS = Map.of(POLICY, "noeviction");
 
@@ -41,7 +43,7 @@ public final class LoadDirectives {
 
     /** The server's own values. */
     private static final Map<String, String> USUAL = Map.of(
-            ServerConfig.ON_FAILED_COMMAND,
+            ON_FAILED_COMMAND,
             "ignore",
             CRASH_LOG,
             "yes",

@@ -54,7 +54,8 @@ public final class FollowRule implements Rule.Repair {
         }
         for (Shard shard : situation.shards().values()) {
             // A new pod may be the only one to which a misplaced primary can hand the shard back.
-            Optional<Member> primary = MisplacedPrimaries.of(shard, situation).or(shard::lead);
+            Optional<Member> primary =
+                    MisplacedPrimaries.leaderOf(shard, situation).or(shard::lead);
             boolean awaitsOwner = shard.owner().isEmpty()
                     && (!situation.complete() || draft.volumes().recovers(shard.id()));
             if (primary.isEmpty() || awaitsOwner) {

@@ -98,7 +98,7 @@ public final class BudgetRule implements Rule.Repair {
     private static boolean expectsSuccessor(Situation situation) {
         return situation.spec().replicasPerShard() == 0
                 && drained(situation).findAny().isPresent()
-                && situation.shards().values().stream().noneMatch(shard -> shard.wanted() && shard.isReplacing());
+                && situation.replacingShard().isEmpty();
     }
 
     private static Stream<Member> drained(Situation situation) {

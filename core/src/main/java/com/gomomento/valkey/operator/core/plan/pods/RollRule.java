@@ -61,9 +61,7 @@ public final class RollRule implements Rule.Change {
         String progress = drain(outdated, situation)
                 .orElse("rolling update, " + Math.max(0, Math.min(current, all - outdated.size())) + " of "
                         + Count.of(all, "pod") + " done");
-        Optional<Shard> replacing = situation.shards().values().stream()
-                .filter(shard -> shard.wanted() && shard.isReplacing())
-                .findFirst();
+        Optional<Shard> replacing = situation.replacingShard();
         if (replacing.isPresent()) {
             // The rules that end a replacement tell users what it waits for.
             draft.progress(Draft.Rank.OPERATION, progress);

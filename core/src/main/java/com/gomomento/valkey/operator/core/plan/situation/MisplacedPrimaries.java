@@ -34,7 +34,7 @@ public final class MisplacedPrimaries {
     }
 
     /** Returns the member of another shard that has the slots of this one, if this one has no owner of its own. */
-    public static Optional<Member> of(Shard shard, Situation situation) {
+    public static Optional<Member> leaderOf(Shard shard, Situation situation) {
         int shards = situation.spec().shards();
         return situation.misplacedPrimaries().stream()
                 .filter(stray -> led(stray, situation.cluster(), shards).stream()

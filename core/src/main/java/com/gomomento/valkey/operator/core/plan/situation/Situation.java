@@ -230,6 +230,13 @@ public record Situation(
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the first shard of the spec in which a member is being replaced, if there is one. */
+    public Optional<Shard> replacingShard() {
+        return shards.values().stream()
+                .filter(shard -> shard.wanted() && shard.isReplacing())
+                .findFirst();
+    }
+
     /** True if slots are moving: a migration is active, or slots are open. */
     public boolean slotsMove() {
         return !cluster.moving().isEmpty();
@@ -354,5 +361,10 @@ public record Situation(
 
     public Optional<Member> lost(NodeId id) {
         return cluster.lost(id);
+    }
+
+    /** Returns the member that has or had this node id, whether it is lost or not. */
+    public Optional<Member> member(NodeId id) {
+        return standing(id).or(() -> lost(id));
     }
 }

@@ -27,10 +27,7 @@ final class StalledMoves {
 
     private static boolean awaitsUpgrade(Member member, OpenSlot open, Situation situation) {
         Optional<Reachable> here = lead(member, situation);
-        Optional<Reachable> there = situation
-                .standing(open.peer())
-                .or(() -> situation.lost(open.peer()))
-                .flatMap(peer -> lead(peer, situation));
+        Optional<Reachable> there = situation.member(open.peer()).flatMap(peer -> lead(peer, situation));
         return here.isPresent()
                 && there.isPresent()
                 && !(open.outgoing()

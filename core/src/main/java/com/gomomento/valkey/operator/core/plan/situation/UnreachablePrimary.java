@@ -127,11 +127,7 @@ public final class UnreachablePrimary {
 
     /** True if the member with this node id is on a lost Kubernetes node, whether its pod is being deleted or not. */
     public static boolean isOnLostNode(NodeId id, Situation situation) {
-        return situation
-                .standing(id)
-                .or(() -> situation.lost(id))
-                .filter(Member::isOnLostNode)
-                .isPresent();
+        return situation.member(id).filter(Member::isOnLostNode).isPresent();
     }
 
     /** True if a silent primary can't vote: it meets every condition for being given up, except that it may have no replica. */

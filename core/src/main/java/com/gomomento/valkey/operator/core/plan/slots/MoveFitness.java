@@ -16,9 +16,19 @@ final class MoveFitness {
 
     private MoveFitness() {}
 
-    /** True if a power cut could lose the keys that a target gets. After a full sync, its file counts only once it has been rewritten. */
-    static boolean lacksFile(Member target) {
-        return target.hasVolume() && !target.isOnDisk();
+    static boolean bothSyncEachWrite(Member source, Member target) {
+        return source.syncsEachWrite() && target.syncsEachWrite();
+    }
+
+    /** Returns why a power cut could lose the keys that move, as a clause. After a full sync, a file counts only once it has been rewritten. */
+    static Optional<String> fileObstacle(Member source, Member target) {
+        if (!bothSyncEachWrite(source, target)) {
+            return Optional.of("both ends sync each write to their volumes");
+        }
+        if (target.hasVolume() && !target.isOnDisk()) {
+            return Optional.of(target.name() + " has written its append-only file");
+        }
+        return Optional.empty();
     }
 
     /** True if a disk lacks space; tells users so. During a move, all servers of both shards sync each write, and exit if a write fails. */

@@ -71,7 +71,7 @@ public final class OpenSlotsRule implements Rule.Repair {
     }
 
     private static void sendOn(Member source, NodeId peer, SlotSet slots, Situation situation, Draft draft) {
-        Optional<Member> known = member(peer, situation);
+        Optional<Member> known = situation.member(peer);
         if (known.filter(named -> awaitsKeys(source, named, slots, situation, draft))
                 .isPresent()) {
             return;
@@ -126,7 +126,8 @@ public final class OpenSlotsRule implements Rule.Repair {
     private static void fetch(
             Member member, NodeId peer, SlotSet slots, SlotSet openOnPrimaries, Situation situation, Draft draft) {
         Optional<Member> target = isPrimary(member) ? Optional.of(member) : importer(member, slots, situation);
-        Optional<Member> source = member(peer, situation)
+        Optional<Member> source = situation
+                .member(peer)
                 .flatMap(named -> primary(named, owner -> owner.slots().intersects(slots), situation));
         // Some of these slots may have another owner by now.
         SlotSet there = source.map(owner -> slots.and(owner.slots())).orElse(SlotSet.EMPTY);
@@ -187,12 +188,9 @@ public final class OpenSlotsRule implements Rule.Repair {
                             + " has been replaced by a pod with a version that can read their keys");
             return;
         }
-        if (!source.syncsEachWrite() || !target.syncsEachWrite()) {
-            draft.waitUntil("both ends sync each write to their volumes");
-            return;
-        }
-        if (MoveFitness.lacksFile(target)) {
-            draft.waitUntil(target.name() + " has written its append-only file");
+        Optional<String> ofFiles = MoveFitness.fileObstacle(source, target);
+        if (ofFiles.isPresent()) {
+            draft.waitUntil(ofFiles.get());
             return;
         }
         if (!target.serves()) {
@@ -237,13 +235,10 @@ public final class OpenSlotsRule implements Rule.Repair {
     }
 
     private static boolean hasEndedWithItsShard(NodeId id, Situation situation) {
-        return member(id, situation)
+        return situation
+                .member(id)
                 .map(member ->
                         member.ended() && situation.shardOf(member).live().isEmpty())
                 .orElse(true);
-    }
-
-    private static Optional<Member> member(NodeId id, Situation situation) {
-        return situation.standing(id).or(() -> situation.lost(id));
     }
 }

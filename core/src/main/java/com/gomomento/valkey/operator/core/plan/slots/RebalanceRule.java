@@ -227,12 +227,12 @@ public final class RebalanceRule implements Rule.Change {
             draft.copiesFrom(source);
             return Optional.of(source.name() + " has the memory for a full sync");
         }
-        if (!source.syncsEachWrite() || !target.syncsEachWrite()) {
+        if (!MoveFitness.bothSyncEachWrite(source, target)) {
             draft.volumes().moveWaitsForFsync();
-            return Optional.of("both ends sync each write to their volumes");
         }
-        if (MoveFitness.lacksFile(target)) {
-            return Optional.of(target.name() + " has written its append-only file");
+        Optional<String> ofFiles = MoveFitness.fileObstacle(source, target);
+        if (ofFiles.isPresent()) {
+            return ofFiles;
         }
         begin(
                 method == Method.ATOMIC

@@ -197,10 +197,8 @@ public final class Inquiries {
         List<Finding> findings = new ArrayList<>();
         for (Inquiry inquiry : byMachine.values()) {
             inquiry.silenceOf(cluster).ifPresent(silence -> {
-                Inquiry.Verdict verdict = inquiry.verdict(silence, now);
-                if (verdict == Inquiry.Verdict.NOTHING) {
-                    silence.told = verdict;
-                } else {
+                Inquiry.Verdict verdict = inquiry.verdictForStep(silence, now);
+                if (verdict != Inquiry.Verdict.NOTHING) {
                     findings.add(new Finding(silence.suspicion(), verdict, silence.length(now)));
                 }
             });

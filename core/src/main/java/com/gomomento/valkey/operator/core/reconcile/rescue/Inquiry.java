@@ -232,6 +232,15 @@ final class Inquiry {
         return isSilent(silence, now) ? silence.verdict() : Verdict.NOTHING;
     }
 
+    /** Returns the verdict to a step. If the step finds none, the next verdict wakes the cluster again. */
+    Verdict verdictForStep(ClusterSilence silence, Instant now) {
+        Verdict verdict = verdict(silence, now);
+        if (verdict == Verdict.NOTHING) {
+            silence.told = verdict;
+        }
+        return verdict;
+    }
+
     /** Returns the clusters that may do something else than when they were last told, and notes them as told. */
     List<ClusterKey> newVerdicts(Instant now) {
         List<ClusterKey> news = new ArrayList<>();

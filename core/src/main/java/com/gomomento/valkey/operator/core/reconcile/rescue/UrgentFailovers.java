@@ -49,7 +49,7 @@ public final class UrgentFailovers {
     private static final Duration SHUTDOWN = Duration.ofSeconds(30);
 
     /** With fewer primaries, the others are no majority when one is lost. */
-    private static final int LEAST_VOTERS = 3;
+    public static final int LEAST_VOTERS = 3;
 
     private final Context context;
     private final Optional<FailoverPort> port;

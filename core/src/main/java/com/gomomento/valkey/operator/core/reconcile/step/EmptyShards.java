@@ -3,14 +3,12 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Role;
-import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
-import com.gomomento.valkey.operator.core.volume.Start;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,8 +54,7 @@ record EmptyShards(Observation observation, SortedMap<NodeName, Target> targets,
 
     /** The open slots of a server that has not joined come from its old volume, which stays. No rule would ever close them. */
     private boolean isHeldBack(NodeName name, Reachable server, NodeId leaving) {
-        NodeRecord record = observation.kubernetes().records().get(name);
-        return server.id().equals(leaving) && record != null && Start.isHeldBack(record, server);
+        return server.id().equals(leaving) && Observations.isHeldBack(observation.kubernetes(), name, server);
     }
 
     /** True if a server has no slots and awaits none, so that another operator may have deleted its pod. */

@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSet;
-import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
@@ -12,7 +11,6 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
-import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import java.time.Duration;
@@ -75,8 +73,7 @@ public record FinalCheck(Observation observation, SortedMap<NodeName, Target> ta
         if (!(now instanceof NodeReport.Reachable there)) {
             return Optional.of(new ActionResult.Rejected("its server answered a moment ago and does not any more"));
         }
-        NodeRecord record = observation.kubernetes().records().get(delete.name());
-        if (record != null && Start.isHeldBack(record, there)) {
+        if (Observations.isHeldBack(observation.kubernetes(), delete.name(), there)) {
             // No other server knows of its slots, and its volume stays.
             return Optional.empty();
         }

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
+import com.gomomento.valkey.operator.core.volume.Start;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,6 +33,12 @@ public final class Observations {
     public static Optional<NodeId> recordedId(KubernetesView view, NodeName member) {
         return Optional.ofNullable(view.records().get(member))
                 .flatMap(record -> record.status().nodeId());
+    }
+
+    /** True if a member's server has started on an old volume, and may not join the cluster yet. */
+    static boolean isHeldBack(KubernetesView view, NodeName member, Reachable server) {
+        NodeRecord record = view.records().get(member);
+        return record != null && Start.isHeldBack(record, server);
     }
 
     /** True if the ValkeyNodes of two members name the same shard. */

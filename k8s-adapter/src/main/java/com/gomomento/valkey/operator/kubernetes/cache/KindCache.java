@@ -10,7 +10,6 @@ import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Leftovers;
 import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
-import com.gomomento.valkey.operator.kubernetes.write.StrayPods;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -293,7 +292,7 @@ public final class KindCache<T> {
          *
          * @param version the version of the list. Only objects written later can exist and yet be missing from it
          * @param keeps called for each object that is missing from the list. True keeps the object in the mirror, for
-         *     instance a pod that {@link StrayPods} still checks
+         *     instance a pod that {@code StrayPods} still checks
          */
         List<Change<T>> finish(String version, Predicate<Cached<T>> keeps) {
             synchronized (KindCache.this) {

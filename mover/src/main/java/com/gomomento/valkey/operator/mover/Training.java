@@ -79,7 +79,7 @@ public final class Training {
             store.create(Manifest.path(FOLDER), manifest().toJson(), FOLDER + "/draft");
             progress.totalBytes(store.size(FILE).orElseThrow());
             try (InputStream file = store.read(FILE, Manifest.newDigest())) {
-                read(new RdbReader(file, rdb.length), progress);
+                read(RdbReader.inPieces(file, rdb.length), progress);
             }
             store.unfinished(FOLDER, "").forEach(upload -> upload.abort().run());
             store.list(FOLDER, "").forEach(name -> store.delete(FOLDER + "/" + name));

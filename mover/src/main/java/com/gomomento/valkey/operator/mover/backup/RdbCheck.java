@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.mover.backup;
 
 import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.rdb.Crc64;
+import com.gomomento.valkey.operator.mover.rdb.RdbReader;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -49,7 +50,7 @@ final class RdbCheck {
     }
 
     boolean hasHeader() {
-        return header().matches("REDIS\\d{4}|VALKEY\\d{3}");
+        return RdbReader.isHeader(header());
     }
 
     long bytes() {

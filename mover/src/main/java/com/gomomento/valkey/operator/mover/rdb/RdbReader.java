@@ -95,6 +95,11 @@ public final class RdbReader {
         return new RdbReader(in, maxValueBytes, type -> type == Types.MODULE_2, true);
     }
 
+    /** True if these nine characters are the header of an RDB file. */
+    public static boolean isHeader(String start) {
+        return HEADER.matcher(start).matches();
+    }
+
     /** Only measures the values of keys with other names, so that no limit applies to them. */
     public void keepOnly(Predicate<byte[]> names) {
         wanted = names;

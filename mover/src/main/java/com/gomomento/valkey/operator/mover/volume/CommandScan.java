@@ -25,7 +25,7 @@ final class CommandScan {
 
     private final RandomAccessFile in;
     private final VolumeFile file;
-    private final long size;
+
     private final byte[] buffer = new byte[1 << 16];
 
     /** Where in the file the buffer begins. */
@@ -50,7 +50,6 @@ final class CommandScan {
     private CommandScan(RandomAccessFile in, VolumeFile file) {
         this.in = in;
         this.file = file;
-        this.size = file.bytes();
     }
 
     /**
@@ -215,7 +214,7 @@ final class CommandScan {
         long stop = offset();
         skipZeros();
         boolean unwritten = peek() == END || (offset() > stop && offset() % SECTOR == 0);
-        if (!unwritten || size - offset() + laterBytes > MOST_UNSYNCED) {
+        if (!unwritten || file.bytes() - offset() + laterBytes > MOST_UNSYNCED) {
             throw new Damage(file.name() + " is wrong at byte " + stop);
         }
     }
@@ -240,13 +239,13 @@ final class CommandScan {
         if (bytes <= limit - position) {
             position += (int) bytes;
         } else {
-            moveTo(Math.min(size, offset() + bytes));
+            moveTo(Math.min(file.bytes(), offset() + bytes));
         }
     }
 
     private int refill() throws IOException {
         moveTo(offset());
-        limit = (int) Math.min(buffer.length, size - start);
+        limit = (int) Math.min(buffer.length, file.bytes() - start);
         in.seek(start);
         in.readFully(buffer, 0, limit);
         return limit == 0 ? END : buffer[0] & 0xFF;

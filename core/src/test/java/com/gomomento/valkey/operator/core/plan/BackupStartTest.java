@@ -13,13 +13,11 @@ import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.SlotSet;
-import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** When a backup may begin, and what its mover is told. */
@@ -213,10 +211,9 @@ class BackupStartTest {
     }
 
     private void makeResizable() {
-        PodView.Limits limits = new PodView.Limits(1000, 100 * MIB);
         for (SceneNode node : world.scene.nodes) {
             node.keepPresentSpec();
-            node.sizing = Optional.of(new PodView.Sizing(limits, limits, Optional.empty()));
+            node.sizing = ResizablePods.sized(100);
         }
     }
 

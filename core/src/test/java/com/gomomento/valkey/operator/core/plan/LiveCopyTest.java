@@ -46,11 +46,7 @@ class LiveCopyTest {
 
     @Test
     void newPodsDoNotFollowEachOtherWhileTheirShardWaitsForAVolume() {
-        world.kill(List.of(primary));
-        world.away(primary);
-        scene.nodes.remove(primary);
-        first.follows = Optional.empty();
-        second.follows = Optional.empty();
+        leaveTwoEmptyPodsAndAVolumeThatIsAway();
         // Peers give its slots to a node that no ValkeyNode names.
         scene.nodes.forEach(node -> node.delusions.put(primary.id, Optional.of(primary.line())));
 
@@ -94,11 +90,7 @@ class LiveCopyTest {
 
     @Test
     void anEmptyPodThatOnlyItsPeersReachDoesNotEndTheWaitForAVolume() {
-        world.kill(List.of(primary));
-        world.away(primary);
-        scene.nodes.remove(primary);
-        first.follows = Optional.empty();
-        second.follows = Optional.empty();
+        leaveTwoEmptyPodsAndAVolumeThatIsAway();
         first.answers = false;
 
         Plan plan = world.stepAfter(31);
@@ -199,5 +191,13 @@ class LiveCopyTest {
         Plan plan = world.step();
         assertThat(plan.status().loss()).isEmpty();
         assertThat(startedVolumes(plan)).as(said(plan)).containsExactly(volumeOf(dead));
+    }
+
+    private void leaveTwoEmptyPodsAndAVolumeThatIsAway() {
+        world.kill(List.of(primary));
+        world.away(primary);
+        scene.nodes.remove(primary);
+        first.follows = Optional.empty();
+        second.follows = Optional.empty();
     }
 }

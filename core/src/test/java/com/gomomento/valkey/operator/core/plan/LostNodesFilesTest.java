@@ -32,9 +32,7 @@ class LostNodesFilesTest {
         scene.nodes.forEach(node -> node.tells.put("appendfsync", "always"));
         Plan plan = world.step();
         moved = only(ValkeyAction.MoveSlots.class, plan).getFirst().slots();
-        world.change(
-                giver,
-                volume -> volume.notes.put(VolumeNotes.LEAVING, note(plan).orElseThrow()));
+        assertThat(note(plan)).isPresent();
     }
 
     @Test

@@ -136,18 +136,7 @@ class ModulesTest {
     void afterAnAllowedDropOnlyAStrictReplicaThatHasSkippedNothingTakesOver() {
         allowed = "bf,JSON";
         SceneNode successor = successorOfThePrimary();
-        assertThat(actions(plan(), ValkeyAction.Failover.class)).isEmpty();
-        assertThat(actions(plan(), ValkeyAction.SetDirectives.class))
-                .extracting(ValkeyAction::node)
-                .containsExactlyInAnyOrder(replica.name, successor.name);
-
-        scene.nodes.forEach(node -> node.tells.put(ServerConfig.ON_FAILED_COMMAND, ModuleFit.STRICT));
-        successor.modules = Optional.of(new LoadedModules(new TreeSet<>(), 1));
-        assertThat(actions(plan(), ValkeyAction.Failover.class)).isEmpty();
-        assertThat(plan().status().message()).contains("has skipped commands");
-
-        successor.modules = replica.modules;
-        assertThat(actions(plan(), ValkeyAction.Failover.class)).hasSize(1);
+        assertOnlyAStrictReplicaTakesOver(successor, "has skipped commands");
     }
 
     @Test
@@ -158,18 +147,7 @@ class ModulesTest {
         scene.nodes.forEach(node -> node.modules = successor.modules);
         replica.version = "9.0.3";
         successor.version = "9.0.3";
-        assertThat(actions(plan(), ValkeyAction.Failover.class)).isEmpty();
-        assertThat(actions(plan(), ValkeyAction.SetDirectives.class))
-                .extracting(ValkeyAction::node)
-                .containsExactlyInAnyOrder(replica.name, successor.name);
-
-        scene.nodes.forEach(node -> node.tells.put(ServerConfig.ON_FAILED_COMMAND, ModuleFit.STRICT));
-        successor.modules = Optional.of(new LoadedModules(new TreeSet<>(), 1));
-        assertThat(actions(plan(), ValkeyAction.Failover.class)).isEmpty();
-        assertThat(plan().status().message()).contains("which runs a newer version");
-
-        successor.modules = replica.modules;
-        assertThat(actions(plan(), ValkeyAction.Failover.class)).hasSize(1);
+        assertOnlyAStrictReplicaTakesOver(successor, "which runs a newer version");
     }
 
     @Test
@@ -209,5 +187,20 @@ class ModulesTest {
                 .values();
         assertThat(sharded.plan().status().conditions())
                 .anyMatch(condition -> condition.message().startsWith("the module search runs without"));
+    }
+
+    private void assertOnlyAStrictReplicaTakesOver(SceneNode successor, String wordsAfterASkip) {
+        assertThat(actions(plan(), ValkeyAction.Failover.class)).isEmpty();
+        assertThat(actions(plan(), ValkeyAction.SetDirectives.class))
+                .extracting(ValkeyAction::node)
+                .containsExactlyInAnyOrder(replica.name, successor.name);
+
+        scene.nodes.forEach(node -> node.tells.put(ServerConfig.ON_FAILED_COMMAND, ModuleFit.STRICT));
+        successor.modules = Optional.of(new LoadedModules(new TreeSet<>(), 1));
+        assertThat(actions(plan(), ValkeyAction.Failover.class)).isEmpty();
+        assertThat(plan().status().message()).contains(wordsAfterASkip);
+
+        successor.modules = replica.modules;
+        assertThat(actions(plan(), ValkeyAction.Failover.class)).hasSize(1);
     }
 }

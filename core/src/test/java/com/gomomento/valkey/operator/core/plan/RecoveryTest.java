@@ -88,12 +88,7 @@ class RecoveryTest {
     @ValueSource(booleans = {true, false})
     void nothingIsGivenUpWhileOnlyThePeersStillReachADeletedPod(boolean podExists) {
         world.kill(List.of(primary));
-        replica.follows = Optional.empty();
-        replica.podExists = podExists;
-        replica.runsOn = true;
-        replica.terminating = true;
-        replica.deadline = scene.now.minusSeconds(1);
-        replica.answers = false;
+        world.deleteEmptyPodThatPeersStillReach(replica, podExists);
 
         Plan plan = world.stepAfter(15);
 

@@ -130,12 +130,7 @@ class RejoinTest {
     void aStartGoesOnWhileThePeersStillReachAnEmptyPodThatWasRemovedForIt() {
         SceneNode started = world.pods.load(memberOnVolume());
         revive(replica);
-        replica.follows = Optional.empty();
-        replica.podExists = false;
-        replica.runsOn = true;
-        replica.terminating = true;
-        replica.deadline = scene.now.minusSeconds(1);
-        replica.answers = false;
+        world.deleteEmptyPodThatPeersStillReach(replica, false);
 
         Plan plan = world.step();
 

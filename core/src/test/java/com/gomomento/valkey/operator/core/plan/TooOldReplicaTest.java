@@ -24,9 +24,7 @@ class TooOldReplicaTest {
         Scene scene = Scene.active(1, 1);
         SceneNode old = tooOld(scene.add(1, 1), newShard(scene));
 
-        assertThat(actions(scene.plan(), CreateMember.class))
-                .singleElement()
-                .matches(member -> member.replaces().equals(Optional.of(old.name)));
+        assertReplaces(scene.plan(), old);
     }
 
     @Test
@@ -47,9 +45,7 @@ class TooOldReplicaTest {
         lead.template = Optional.of("00000000000000bb");
         SceneNode old = tooOld(scene.add(1, 1), lead);
 
-        assertThat(actions(scene.plan(), CreateMember.class))
-                .singleElement()
-                .matches(member -> member.replaces().equals(Optional.of(old.name)));
+        assertReplaces(scene.plan(), old);
     }
 
     @Test
@@ -80,9 +76,7 @@ class TooOldReplicaTest {
         assertThat(deleted(scene)).as("the one without a copy goes").containsExactly(first.name);
 
         scene.nodes.remove(first);
-        assertThat(actions(scene.plan(), CreateMember.class))
-                .singleElement()
-                .matches(member -> member.replaces().equals(Optional.of(second.name)));
+        assertReplaces(scene.plan(), second);
     }
 
     @ParameterizedTest
@@ -137,9 +131,7 @@ class TooOldReplicaTest {
         world.step();
         SceneNode old = tooOld(world.scene.node(1, 1), world.scene.node(1, 0));
 
-        assertThat(actions(world.step(), CreateMember.class))
-                .singleElement()
-                .matches(member -> member.replaces().equals(Optional.of(old.name)));
+        assertReplaces(world.step(), old);
     }
 
     /**
@@ -236,5 +228,11 @@ class TooOldReplicaTest {
         node.linkUp = false;
         node.copied = false;
         return node;
+    }
+
+    private static void assertReplaces(Plan plan, SceneNode old) {
+        assertThat(actions(plan, CreateMember.class))
+                .singleElement()
+                .matches(member -> member.replaces().equals(Optional.of(old.name)));
     }
 }

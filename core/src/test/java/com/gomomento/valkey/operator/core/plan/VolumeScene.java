@@ -281,6 +281,16 @@ final class VolumeScene {
         return created(step());
     }
 
+    /** Deletes the pod of a server that follows nobody. The server runs on, and only its peers reach it. */
+    void deleteEmptyPodThatPeersStillReach(SceneNode node, boolean podExists) {
+        node.follows = Optional.empty();
+        node.podExists = podExists;
+        node.runsOn = true;
+        node.terminating = true;
+        node.deadline = scene.now.minusSeconds(1);
+        node.answers = false;
+    }
+
     /** Ends these servers, and has their volumes read as they were. */
     void kill(List<SceneNode> nodes) {
         nodes.forEach(node -> {

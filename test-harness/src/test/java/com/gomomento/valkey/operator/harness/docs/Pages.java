@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The pages that people read, and what is in them. */
@@ -14,6 +16,8 @@ final class Pages {
 
     /** The checkout. */
     static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+
+    private static final Pattern NOT_RUN = Pattern.compile("<!-- Not run: (.*) -->");
 
     private Pages() {}
 
@@ -33,6 +37,12 @@ final class Pages {
                     .findFirst()
                     .filter(first -> language.equals("yaml") && first.matches("# \\S+\\.yaml"))
                     .map(first -> first.substring(2));
+        }
+
+        /** Returns the reason why no test runs these commands. A page gives it in a comment on the line before the block. */
+        Optional<String> notRun() {
+            Matcher comment = NOT_RUN.matcher(lines(page).get(line - 2).strip());
+            return comment.matches() ? Optional.of(comment.group(1)) : Optional.empty();
         }
 
         @Override
@@ -89,13 +99,14 @@ final class Pages {
         return blocks;
     }
 
-    /** Returns the output that a page shows for a block of commands: a block of text with no other between the two. */
+    /** Returns the output that a page shows for a block of commands that is run: a block of text with no other between the two. */
     static Optional<Block> output(Block commands) {
         return blocks(commands.page()).stream()
                 .filter(block -> block.line() > commands.line())
                 .findFirst()
-                .filter(next ->
-                        commands.language().equals("sh") && next.language().equals("text"));
+                .filter(next -> commands.language().equals("sh")
+                        && next.language().equals("text")
+                        && commands.notRun().isEmpty());
     }
 
     /** A page's lines without blocks of code. */

@@ -19,11 +19,14 @@ record Reader(LocalCluster instance, Path folder) {
     private static final Pattern ONLY_READS =
             Pattern.compile("kubectl (-n \\S+ )?(get|events|valkey (status|explain)) .*");
 
+    /** Returns the commands of a block that a test has to run. */
     static List<String> commands(Pages.Block block) {
+        if (!block.language().equals("sh") || block.notRun().isPresent()) {
+            return List.of();
+        }
         return block.commands()
                 .replace("\\\n", " ")
                 .lines()
-                .filter(_ -> block.language().equals("sh"))
                 .map(line -> line.replaceFirst("(^| +)# .*", "").strip())
                 .filter(line -> !line.isEmpty())
                 .toList();
@@ -56,8 +59,16 @@ record Reader(LocalCluster instance, Path folder) {
 
     /** Runs one command as a user would, and returns what it has printed. */
     private String run(String command, List<String> failures) throws IOException, InterruptedException {
+        // Each command gets a shell of its own, so the folder remembers the reader's variables.
+        Path exports = folder.resolve("exports");
+        String variables = Files.exists(exports) ? Files.readString(exports) : "";
+        if (command.startsWith("export ")) {
+            Files.writeString(exports, variables + command + "\n");
+            return "";
+        }
         String here = command.replaceFirst("^\\./dev ", "./dev --name " + instance.instance() + " ");
-        String withPlugin = "PATH=$PATH:" + Pages.ROOT.resolve("deploy/plugin").toAbsolutePath() + "; " + here;
+        String withPlugin =
+                "PATH=$PATH:" + Pages.ROOT.resolve("deploy/plugin").toAbsolutePath() + "\n" + variables + here;
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder("timeout", Integer.toString(LIMIT_S), "bash", "-c", withPlugin)
                 // Keys, certificates and the reader's own manifests stay out of the checkout.

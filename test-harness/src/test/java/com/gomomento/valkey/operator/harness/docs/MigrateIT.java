@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the page "Migrate from a Helm chart" with real Helm, while clients write to the old address. */
+/** Follows the page "Migrate from Bitnami or another Helm chart" with real Helm, while clients write to the old address. */
 @ScenarioTest
 @LeavesOperatorAlone
 class MigrateIT {
@@ -155,6 +155,7 @@ class MigrateIT {
         ValkeyClusterHandle cluster = scenario.handle("shop-valkey");
         try (OldClient client = OldClient.start(move.host(PRIMARY), password, PATIENT)) {
             move.follow(KEEP, 1);
+            move.run("export RELEASE=shop-valkey", "");
             move.run("kubectl apply -f shop-valkey.yaml", "created");
             cluster.awaitMessage("no pod is created, because Service shop-valkey-headless ", LIMIT);
 
@@ -162,7 +163,7 @@ class MigrateIT {
             move.run(Migration.commands(KEEP, 2).getLast(), "condition met");
             move.follow(KEEP, 3);
             for (String command : Migration.commands(KEEP, 4)) {
-                move.run(command.replace("=shop", "=shop-valkey"), "deleted");
+                move.run(command, "deleted");
             }
 
             cluster.awaitState("Active", LIMIT);

@@ -25,6 +25,7 @@ plugins:
       # Punctuation separates words, so that "secretRef" finds spec.tls.secretRef.
       separator: '[\s\-,:;=\[\]()"/]+|\.(?!\d)'
 markdown_extensions:
+  - admonition
   - pymdownx.highlight
   - pymdownx.superfences
   - sane_lists

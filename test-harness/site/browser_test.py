@@ -106,6 +106,10 @@ class BrowserTest(unittest.TestCase):
             return browser.current_url.startswith(self.home + page)
 
         self.search(word)
+        for link in self.browser.find_elements(By.CSS_SELECTOR, RESULTS)[
+            :FIRST_RESULTS
+        ]:
+            self.assertNotIn("/adr/", str(link.get_attribute("href")), word)
         self.wait.until(
             follow_result,
             f"{page} is not among the first {FIRST_RESULTS} results for {word}",
@@ -123,6 +127,34 @@ class BrowserTest(unittest.TestCase):
 
     def test_quota_leads_to_troubleshooting(self) -> None:
         self.assert_search_leads_to("quota", "user/TROUBLESHOOTING/")
+
+    def test_the_words_of_an_evaluator_lead_to_their_pages(self) -> None:
+        for word, page in (
+            ("persistence", "user/VOLUMES/"),
+            ("high availability", "user/PROMISE/"),
+            ("split brain", "user/PROMISE/"),
+            ("RPO", "user/PROMISE/"),
+            ("disaster recovery", "user/BACKUP/"),
+            ("failover", "user/FAILURES/"),
+            ("sizing", "user/CLUSTER_SIZE/"),
+            ("migrate", "user/MIGRATE/"),
+            ("bitnami", "user/MIGRATE/"),
+        ):
+            with self.subTest(word):
+                self.assert_search_leads_to(word, page)
+
+    def test_the_front_page_has_a_manifest_and_a_picture(self) -> None:
+        self.browser.get(self.home)
+        self.assertIn("kind: ValkeyCluster", self.text(".md-content pre"))
+        picture = self.browser.find_element(By.CSS_SELECTOR, ".md-content img")
+        self.assertTrue(picture.get_property("naturalWidth"))
+        self.assertNotIn("All pages", self.text(".md-content"))
+
+    def test_each_warning_is_a_box(self) -> None:
+        self.browser.get(self.home + "user/BACKUP/")
+        self.assertIn("Warning", self.text(".admonition.warning"))
+        for page in Path(os.environ["SITE"], "user").rglob("*.html"):
+            self.assertNotIn("[!WARNING]", page.read_text(encoding="utf-8"), page)
 
     def test_a_page_has_a_sidebar_and_contents(self) -> None:
         self.browser.get(self.home + "user/API/")

@@ -1,7 +1,7 @@
 """MkDocs hooks that make a site of pages which are written for GitHub.
 
-The sidebar is made from docs/README.md. What a page links to outside of docs becomes a page
-under repository/, so the site needs no address of the repository.
+The list of pages at the end of docs/README.md becomes the sidebar. What a page links to outside of
+docs becomes a page under repository/, so the site needs no address of the repository.
 """
 
 import posixpath
@@ -19,7 +19,10 @@ from mkdocs.structure.pages import Page
 
 ROOT = Path(__file__).resolve().parents[2]
 INDEX = "docs/README.md"
+LIST_OF_PAGES = "\n## All pages\n"
 OUTSIDE = "repository/"
+ALERT = re.compile(r"> \[!(NOTE|TIP|WARNING)\]")
+NOT_RUN = re.compile(r"(?m)^ *<!-- Not run: .* -->\n")
 GITHUB = MarkdownIt("commonmark").enable("table")
 
 
@@ -94,6 +97,30 @@ def with_wide_lists(markdown: str) -> str:
     )
 
 
+def with_boxes(markdown: str) -> str:
+    """Turns GitHub's alerts into admonitions. GitHub shows no alert inside a list or a quotation."""
+    lines = markdown.split("\n")
+    for token in GITHUB.parse(markdown):
+        if token.type == "blockquote_open" and token.level == 0 and token.map:
+            first, end = token.map
+            if alert := ALERT.fullmatch(lines[first]):
+                lines[first] = f"!!! {alert[1].lower()}"
+                for number in range(first + 1, end):
+                    lines[number] = re.sub("^(> ?)?", "    ", lines[number], count=1)
+    return "\n".join(lines)
+
+
+def for_site(markdown: str) -> str:
+    return with_boxes(with_wide_lists(NOT_RUN.sub("", markdown)))
+
+
+def search_boost(path: str) -> float:
+    """Most people who search are users, so pages about the code and its history come last."""
+    if path.startswith(("docs/user/", "deploy/helm/")):
+        return 1
+    return 0.01 if path.startswith("docs/adr/") else 0.1
+
+
 class AsOnGitHub(Treeprocessor, Extension):
     """Points the links of the current page into the site, and unescapes pipes in the code of tables."""
 
@@ -119,10 +146,10 @@ AS_ON_GITHUB = AsOnGitHub()
 
 
 def on_config(config: MkDocsConfig) -> None:
-    """Each heading of the index is a section of the sidebar, and each item under it is a page."""
+    """Each heading in the list of pages is a section of the sidebar, and each item under it is a page."""
     config["markdown_extensions"].append(AS_ON_GITHUB)
     config.nav = [{"Overview": site_path(INDEX)}]
-    for section in as_page(INDEX).split("\n## ")[1:]:
+    for section in as_page(INDEX).split(LIST_OF_PAGES)[1].split("\n### ")[1:]:
         items = re.findall(r"(?m)^- \[(.+?)\]\((.+?)\)", section)
         pages = [
             {title: site_path(resolve(INDEX, link) or link)} for title, link in items
@@ -144,9 +171,10 @@ def on_files(files: Files, config: MkDocsConfig) -> None:
 
 def on_page_markdown(markdown: str, page: Page, **_: object) -> str:
     path = AS_ON_GITHUB.page = repository_path(page.file)
-    if not (ROOT / path).exists():
+    if (ROOT / path).exists():
+        page.meta["search"] = {"boost": search_boost(path)}
+    else:
         page.meta["search"] = {"exclude": True}
-    elif not path.startswith(("docs/user/", "deploy/helm/")):
-        # Most who search are users, so pages about the code come last.
-        page.meta["search"] = {"boost": 0.2}
-    return with_wide_lists(markdown)
+    if path == INDEX:
+        markdown = markdown.split(LIST_OF_PAGES)[0]
+    return for_site(markdown)

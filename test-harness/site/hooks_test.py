@@ -1,4 +1,4 @@
-"""The hooks render lists as GitHub does, and leave broken links for MkDocs to report."""
+"""The hooks render lists and boxes as GitHub does, and leave broken links for MkDocs to report."""
 
 import re
 import unittest
@@ -11,6 +11,13 @@ def outline(html: str) -> list[str]:
     return re.findall(r"</?(?:ul|ol|li|pre)\b", html)
 
 
+def render(text: str) -> str:
+    return markdown(
+        hooks.for_site(text),
+        extensions=["admonition", "sane_lists", "pymdownx.superfences"],
+    )
+
+
 class HooksTest(unittest.TestCase):
     def test_lists_nest_as_on_github(self) -> None:
         for text in (
@@ -21,11 +28,31 @@ class HooksTest(unittest.TestCase):
             "1. a\n\n   ```\n   - code\n   ```\n\n2. b\n",
         ):
             with self.subTest(text):
-                html = markdown(
-                    hooks.with_wide_lists(text),
-                    extensions=["sane_lists", "pymdownx.superfences"],
+                self.assertEqual(
+                    outline(hooks.GITHUB.render(text)), outline(render(text))
                 )
-                self.assertEqual(outline(hooks.GITHUB.render(text)), outline(html))
+
+    def test_an_alert_becomes_a_box(self) -> None:
+        self.assertEqual(
+            '<div class="admonition warning">\n'
+            '<p class="admonition-title">Warning</p>\n'
+            "<p>This deletes\n<code>data</code>.</p>\n<p>Think first.</p>\n</div>\n"
+            "<p>After.</p>",
+            render(
+                "> [!WARNING]\n> This deletes\n> `data`.\n>\n> Think first.\n\nAfter."
+            ),
+        )
+
+    def test_other_quotations_and_code_become_no_box(self) -> None:
+        for text in ("> A quotation.\n", "```text\n> [!WARNING]\n> Code.\n```\n"):
+            self.assertEqual(text, hooks.for_site(text))
+
+    def test_the_note_for_the_tests_is_left_out(self) -> None:
+        block = "   ```sh\n   true\n   ```\n\n2. b\n"
+        self.assertEqual(
+            render("1. a\n\n" + block),
+            render("1. a\n\n   <!-- Not run: It needs a cloud. -->\n" + block),
+        )
 
     def test_a_list_in_a_manifest_is_not_changed(self) -> None:
         text = "```yaml\nacl:\n- username: a\n  enabled: true\n```\n"

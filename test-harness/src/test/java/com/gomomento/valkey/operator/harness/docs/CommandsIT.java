@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Every command that a page shows is run against this instance, and must print what the page shows after it. Those that would end the
- * instance or are this run themselves are on a list, each with its reason. The commands restart the operator and drain a Kubernetes node.
+ * instance or are this run themselves are on a list, each with its reason. A block that needs a real disaster has its reason on the page. The commands restart the operator and drain a Kubernetes node.
  */
 @ScenarioTest
 @DisturbsKubernetes
@@ -68,7 +68,8 @@ class CommandsIT {
             entry("git diff", "shows what the line before it wrote"));
 
     /** The test machine has neither Docker nor kind. This instance has the operator's image already. */
-    private static final Pattern NEEDS_DOCKER = Pattern.compile("(docker (build|push)|kind load docker-image) .*");
+    private static final Pattern NEEDS_DOCKER =
+            Pattern.compile("(docker (build|push)|kind load docker-image) .*|kind create cluster");
 
     /** The reader's own image, for which the one in this instance stands. */
     private static final String IMAGE_ON_THE_PAGE = "YOUR/IMAGE:TAG";
@@ -154,7 +155,7 @@ class CommandsIT {
                 .containsAll(NOT_HERE.keySet());
     }
 
-    /** The quickstart begins without the sample cluster and ends without it. The README then creates it for all other pages. */
+    /** The quickstart ends with the sample cluster that all other pages use. The README creates the cluster shop, and APPLICATION.md deletes it. */
     private static List<Pages.Block> blocks() {
         return Stream.concat(Stream.of("docs/user/START.md", "README.md"), Pages.all().stream())
                 .distinct()
@@ -204,6 +205,8 @@ class CommandsIT {
                         "default",
                         "valkeycluster/secure",
                         "valkeycluster/legacy",
+                        "valkeycluster/shop",
+                        "pod/visitor",
                         "job/secure-benchmark",
                         "secret/secure-tls",
                         "secret/shop-password");

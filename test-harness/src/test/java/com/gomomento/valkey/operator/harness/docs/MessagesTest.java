@@ -16,19 +16,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
  * docs/user/MESSAGES.md has every message that {@code status} can show, and no other. The page writes {@code …} for what
- * varies; the fixed words between are compared with the texts in core's sources.
+ * varies; the fixed words between are compared with the texts in core's sources. Parts of messages that mean nothing alone are in
+ * message-parts.txt.
  */
 class MessagesTest {
 
     private static final String PAGE = "docs/user/MESSAGES.md";
     private static final String LOG_PAGE = "docs/user/LOGGING.md";
-    private static final String COMMAND = "./dev maven -q -pl test-harness -am test -Dtest=MessagesTest"
-            + " -Dsurefire.failIfNoSpecifiedTests=false -Dtest.jvm.args=-Dtranscripts.write=true";
+    private static final String PARTS = "test-harness/src/test/resources/message-parts.txt";
     private static final Path CORE = Pages.ROOT.resolve("core/src/main/java/com/gomomento/valkey/operator/core");
     private static final Path TLS_FILE_CHECK = Pages.ROOT.resolve(
             "valkey-adapter/src/main/java/com/gomomento/valkey/operator/valkey/tls/TlsFileCheck.java");
@@ -99,8 +100,8 @@ class MessagesTest {
     }
 
     @Test
-    void thePageHasTheMessagesOfTheCode() throws IOException {
-        List<Message> page = onPage();
+    void thePageHasTheMessagesOfTheCode() {
+        List<Message> page = Stream.concat(onPage().stream(), parts()).toList();
         List<Message> code = inCode();
         List<Message> stale = new ArrayList<>(
                 page.stream().filter(message -> !message.isIn(code)).toList());
@@ -116,7 +117,6 @@ class MessagesTest {
                             .append(old.get())
                             .append("\nto      ")
                             .append(message);
-                    change(old.get(), message);
                 } else {
                     todo.append("\n\nadd     the message of ").append(message);
                 }
@@ -124,20 +124,20 @@ class MessagesTest {
         }
         stale.forEach(message -> todo.append("\n\ndelete  ").append(message));
         assertThat(todo.isEmpty()).as("""
-            %s does not have the messages of the code. … stands for what varies.%s
-
-            This makes the changes, not the rest; read the difference:
-              %s
-            """, PAGE, todo, COMMAND).isTrue();
+            %s does not have the messages of the code. … stands for what varies.
+            A part of a message that means nothing alone belongs in %s.%s
+            """, PAGE, PARTS, todo).isTrue();
     }
 
-    private static void change(Message old, Message message) throws IOException {
-        if (Boolean.getBoolean("transcripts.write")) {
-            Path page = Pages.ROOT.resolve(PAGE);
-            Files.writeString(page, Files.readString(page).replace(old.words(), message.words()));
-        }
+    @Test
+    void noMessageOnThePageBeginsInTheMiddleOfASentence() {
+        assertThat(onPage())
+                .filteredOn(message -> message.words().matches("[,:;].*"))
+                .as("parts that belong in %s", PARTS)
+                .isEmpty();
     }
 
+    /** The transcripts have whole messages, so the page itself must have their beginnings. */
     @Test
     void thePageHasTheMessagesOfTheTranscripts() throws IOException {
         List<Pattern> known = onPage().stream()
@@ -205,6 +205,13 @@ class MessagesTest {
             }
         }
         return messages;
+    }
+
+    private static Stream<Message> parts() {
+        List<String> lines = Pages.lines(PARTS);
+        return IntStream.range(0, lines.size())
+                .filter(i -> !lines.get(i).startsWith("#"))
+                .mapToObj(i -> new Message(PARTS + ":" + (i + 1), lines.get(i)));
     }
 
     /** All texts of a statement make one message. */

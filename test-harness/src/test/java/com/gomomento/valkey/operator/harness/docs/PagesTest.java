@@ -108,7 +108,10 @@ class PagesTest {
         assertThat(Files.readString(Pages.ROOT.resolve("deploy/operator.yaml"))).containsOnlyOnce("image: ");
     }
 
-    /** So that no page shows what nobody tries. */
+    /**
+     * No page shows what nobody tries, unless it says why. Commands that can't run here get the line {@code <!-- Not run: REASON -->}
+     * before their block, and show no output.
+     */
     @Test
     void everyBlockHasATest() {
         Map<String, String> pages = Map.of(
@@ -133,6 +136,46 @@ class PagesTest {
                     .forEach(line -> untested.add(page + ": " + line.strip()));
         }
         assertThat(untested).as("blocks that no test reads").isEmpty();
+    }
+
+    @Test
+    void aBlockThatIsNotRunHasAReasonAndIsValidShell() throws IOException, InterruptedException {
+        List<Pages.Block> notRun = Pages.all().stream()
+                .flatMap(page -> Pages.blocks(page, "sh").stream())
+                .filter(block -> block.notRun().isPresent())
+                .toList();
+        assertThat(Pages.all().stream().flatMap(page -> Pages.prose(page).stream()))
+                .filteredOn(line -> line.strip().startsWith("<!-- Not run"))
+                .as("reasons, each right before a block of commands")
+                .isNotEmpty()
+                .hasSameSizeAs(notRun);
+        for (Pages.Block block : notRun) {
+            assertThat(block.notRun().orElseThrow()).as(block.toString()).matches("[A-Z]\\S*( \\S+){3,}\\.");
+            Process bash = new ProcessBuilder("bash", "-n", "-c", block.commands()).start();
+            assertThat(bash.waitFor()).as("the syntax of " + block).isZero();
+        }
+    }
+
+    @Test
+    void theFirstPagesLeadWithTheSameManifest() {
+        Pages.Block manifest = Pages.blocks("docs/user/APPLICATION.md", "yaml").getFirst();
+        assertThat(List.of("README.md", "docs/README.md", "docs/user/START.md"))
+                .allSatisfy(
+                        page -> assertThat(Pages.blocks(page, "yaml").getFirst().commands())
+                                .as(page)
+                                .isEqualTo(manifest.commands()));
+    }
+
+    /** The manual describes the product of today. The changelog has the steps from earlier commits. */
+    @Test
+    void noPageForUsersNamesACommit() {
+        Pattern commit =
+                Pattern.compile("\\b(?=[0-9]*[a-f])(?=[a-f]*[0-9])[0-9a-f]{7,40}\\b|[Cc]ommits? `?[0-9a-f]{7}");
+        assertThat(Pages.all().stream()
+                        .filter(page -> page.matches("(docs/)?README.md|SECURITY.md|docs/user/.*"))
+                        .flatMap(page -> Pages.prose(page).stream().map(line -> page + ": " + line)))
+                .filteredOn(line -> commit.matcher(line).find())
+                .isEmpty();
     }
 
     @Test

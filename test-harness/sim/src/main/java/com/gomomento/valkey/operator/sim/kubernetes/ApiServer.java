@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
@@ -40,6 +41,9 @@ public final class ApiServer {
 
     /** When a request to the kubelet of each Kubernetes node last began to hang, in ms. */
     final Map<String, Long> hungRequests = new TreeMap<>();
+
+    /** ValkeyRoles have no watch here. Operators see a change at their next look. */
+    final Map<String, Catalog.AccessRole> roles = new TreeMap<>();
 
     private FailoverPolicy failover = FailoverPolicy.DEFAULT;
 
@@ -93,6 +97,11 @@ public final class ApiServer {
     /** Calls {@code listener} for every change, at the moment it happens and without the delay of a watch. */
     public void listen(Consumer<Change> listener) {
         listeners.add(listener);
+    }
+
+    /** Creates or replaces a ValkeyRole. */
+    public void writeRole(String name, Catalog.AccessRole role) {
+        roles.put(name, role);
     }
 
     /** Gives all clusters this {@code spec.failover}. */

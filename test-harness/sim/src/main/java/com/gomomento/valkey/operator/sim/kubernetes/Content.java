@@ -375,9 +375,6 @@ public sealed interface Content {
     /** A ValkeyConfig. */
     record Config(Catalog.Config config) implements Content {}
 
-    /** A ValkeyRole. It shares the kind and the watch of ValkeyConfigs here. */
-    record AccessRole(String name, Catalog.AccessRole role) implements Content {}
-
     /** A ValkeyImage. */
     record Image(Catalog.Image image) implements Content {}
 

@@ -35,6 +35,7 @@ public final class Mirror {
     private final Map<Kind, Boolean> synced = new EnumMap<>(Kind.class);
     private final Consumer<ClusterKey> wake;
     private final Dice dice;
+    private final Map<String, Catalog.AccessRole> addedRoles;
 
     /**
      * Starts the watches.
@@ -44,6 +45,7 @@ public final class Mirror {
     public Mirror(
             ApiServer api, Timeline timeline, Dice dice, ApiWeather weather, Life life, Consumer<ClusterKey> wake) {
         this.wake = wake;
+        this.addedRoles = api.roles;
         this.dice = dice;
         for (Kind kind : api.kinds()) {
             KindMirror mirror = new KindMirror(this::changed);
@@ -115,27 +117,28 @@ public final class Mirror {
 
     Catalog catalog() {
         return catalog(
-                of(Kind.CONFIG).all(), of(Kind.IMAGE).all(), of(Kind.SECRET).all());
+                of(Kind.CONFIG).all(), of(Kind.IMAGE).all(), of(Kind.SECRET).all(), addedRoles);
     }
 
     /** Returns the catalog as the API server has it. */
     public static Catalog catalog(ApiServer api) {
-        return catalog(api.list(Kind.CONFIG), api.list(Kind.IMAGE), api.list(Kind.SECRET));
+        return catalog(api.list(Kind.CONFIG), api.list(Kind.IMAGE), api.list(Kind.SECRET), api.roles);
     }
 
     /** Builds the catalog that ValkeyClusters refer to from these objects. */
     public static Catalog catalog(List<Stored> configObjects, List<Stored> imageObjects) {
-        return catalog(configObjects, imageObjects, List.of());
+        return catalog(configObjects, imageObjects, List.of(), Map.of());
     }
 
-    private static Catalog catalog(List<Stored> configObjects, List<Stored> imageObjects, List<Stored> secretObjects) {
+    private static Catalog catalog(
+            List<Stored> configObjects,
+            List<Stored> imageObjects,
+            List<Stored> secretObjects,
+            Map<String, Catalog.AccessRole> added) {
         SortedMap<String, Catalog.Entry<Catalog.Config>> configs = new TreeMap<>();
-        SortedMap<String, Catalog.Entry<Catalog.AccessRole>> roles = new TreeMap<>(ROLES);
         for (Stored object : configObjects) {
             if (object.content() instanceof Content.Config(Catalog.Config config)) {
                 configs.put(object.key().name(), new Catalog.Usable<>(config));
-            } else if (object.content() instanceof Content.AccessRole(String name, Catalog.AccessRole role)) {
-                roles.put(name, new Catalog.Usable<>(role));
             }
         }
         SortedMap<String, Catalog.Entry<Catalog.Image>> images = new TreeMap<>();
@@ -150,6 +153,8 @@ public final class Mirror {
                 secrets.put(object.key().name(), secret);
             }
         }
+        SortedMap<String, Catalog.Entry<Catalog.AccessRole>> roles = new TreeMap<>(ROLES);
+        added.forEach((name, role) -> roles.put(name, new Catalog.Usable<>(role)));
         return new Catalog(configs, images, roles, secrets);
     }
 

@@ -134,11 +134,10 @@ public final class Manifests {
             }
             case CONFIG -> writer(Kind.CONFIG, name, new Content.Config(usable(ResourceDecoder.config(resource))));
             case IMAGE -> writer(Kind.IMAGE, name, new Content.Image(usable(ResourceDecoder.image(resource))));
-            case ROLE ->
-                writer(
-                        Kind.CONFIG,
-                        "role/" + name,
-                        new Content.AccessRole(name, usable(ResourceDecoder.role(resource))));
+            case ROLE -> {
+                Catalog.AccessRole role = usable(ResourceDecoder.role(resource));
+                yield () -> api.writeRole(name, role);
+            }
             case NODE, BACKUP -> () -> leftOut.add(title);
         };
         return () -> {

@@ -11,12 +11,15 @@ import com.gomomento.valkey.operator.sim.store.ImportSource;
 import com.gomomento.valkey.operator.sim.valkey.Reply;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The clients of one cluster. They write keys in many slots, follow redirections, and remember which writes were
@@ -35,8 +38,11 @@ final class Clients {
     private final List<Integer> slots = new ArrayList<>();
     private final Map<Integer, String> ipOfSlot = new HashMap<>();
     private final Set<String> lasting = new HashSet<>();
-    private final List<Long> newKeys = new ArrayList<>();
-    private boolean writesNewKeys;
+
+    /** The acknowledged versions of each key, without those that are counted in {@link #lostAndOverwritten}. */
+    private final Map<Long, NavigableSet<Long>> written = new HashMap<>();
+
+    private long lostAndOverwritten;
     private long versions;
     private long acknowledged;
     private boolean stopped;
@@ -62,21 +68,22 @@ final class Clients {
         return acknowledged;
     }
 
-    void writeNewKeys() {
-        writesNewKeys = true;
-    }
-
-    /** Returns how many acknowledged new keys the owners of their slots lack. */
+    /** Returns how many acknowledged writes are newer than what the owner of their slot has, or had when the key was next written. */
     long lost(String clusterUid) {
-        List<Roster.Instance> processes = world.roster().existing(clusterUid).stream()
-                .filter(process -> world.truth().podStays(process))
+        List<Server> servers = world.roster().existing(clusterUid).stream()
+                .filter(world.truth()::podStays)
+                .map(Roster.Instance::server)
                 .toList();
-        return newKeys.stream()
-                .filter(key -> processes.stream()
-                        .map(Roster.Instance::server)
-                        .noneMatch(server -> server.ownSlots().contains((int) (key >>> 32))
-                                && server.keys().containsKey(key)))
-                .count();
+        long lost = lostAndOverwritten;
+        for (Map.Entry<Long, NavigableSet<Long>> key : written.entrySet()) {
+            long served = servers.stream()
+                    .filter(server -> server.ownSlots().contains((int) (key.getKey() >>> 32)))
+                    .max(Comparator.comparingLong(Server::configEpoch))
+                    .map(owner -> owner.keys().getOrDefault(key.getKey(), 0L))
+                    .orElse(0L);
+            lost += key.getValue().tailSet(served, false).size();
+        }
+        return lost;
     }
 
     private void writeOne() {
@@ -130,9 +137,6 @@ final class Clients {
     }
 
     private int nextKey(Stored object, int slot) {
-        if (writesNewKeys) {
-            return Math.toIntExact(ImportSource.LASTING_KEY + versions);
-        }
         // The first write to a slot makes a key that only a backup or a volume can bring back.
         return (world.backups().isPresent() || world.volumes().isPresent())
                         && !lasting.contains(object.uid() + " " + slot)
@@ -159,9 +163,11 @@ final class Clients {
         }
         ipOfSlot.put(slot, server.ip());
         acknowledged++;
-        if (writesNewKeys) {
-            newKeys.add((long) slot << 32 | key);
-        }
+        NavigableSet<Long> earlier = written.computeIfAbsent((long) slot << 32 | key, _ -> new TreeSet<>());
+        Set<Long> missing = earlier.tailSet(replaced, false);
+        lostAndOverwritten += missing.size();
+        missing.clear();
+        earlier.add(versions);
         if (key == ImportSource.LASTING_KEY) {
             lasting.add(object.uid() + " " + slot);
         }

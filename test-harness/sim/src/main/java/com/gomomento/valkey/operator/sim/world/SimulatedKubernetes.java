@@ -29,7 +29,7 @@ import java.util.Set;
 
 /**
  * A simulated Kubernetes in which a test acts, waits and asserts step by step. It has three Kubernetes nodes, one operator and the shipped
- * catalog. An application writes about six new keys a second to each cluster.
+ * catalog. An application writes to each cluster about six times a second.
  *
  * <p>Time is virtual, and passes only in {@link #awaitState} and {@link #pass}. Meanwhile the simulator checks its invariants, and throws an
  * {@link AssertionError} if one is broken. The same calls with the same seed always have the same result. An instance starts no thread, needs no
@@ -210,7 +210,7 @@ public final class SimulatedKubernetes {
         return clients(cluster).acknowledged();
     }
 
-    /** Returns how many acknowledged writes no primary has now. While a shard has no primary, these are all of its writes. */
+    /** Returns how many acknowledged writes the cluster has lost. While a shard has no primary, all of its writes count as lost. */
     public long lostWrites(String cluster) {
         return clients(cluster).lost(stored(cluster).uid());
     }

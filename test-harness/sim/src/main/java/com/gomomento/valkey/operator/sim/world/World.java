@@ -143,10 +143,9 @@ final class World {
         };
     }
 
-    /** Starts clients for a cluster that is not in the scenario. They write each key once, so that each lost write is a missing key. */
+    /** Starts clients for a cluster that is not in the scenario. */
     Clients addClients(ClusterKey cluster) {
         Clients added = new Clients(this, cluster, dice.split());
-        added.writeNewKeys();
         added.start();
         clients.add(added);
         return added;

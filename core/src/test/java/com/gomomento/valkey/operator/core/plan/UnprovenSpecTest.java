@@ -78,6 +78,15 @@ class UnprovenSpecTest {
         }
 
         @Test
+        void aPodThatEndedBeforeItsServerBeganSaysNothingAgainstTheNewOne() {
+            first.trouble = Optional.empty();
+            first.died("Error", 1, "container prepare: " + Start.OUTDATED);
+            lose(scene.node(2, 1));
+
+            assertThat(scene.planAndRemember().status().message()).doesNotContain("the new spec can't run");
+        }
+
+        @Test
         void theWishIsTriedAgainOnlyOnceTheNewMemberRuns() {
             SceneNode lost = scene.node(2, 1);
             lose(lost);
@@ -291,14 +300,6 @@ class UnprovenSpecTest {
             CreateMember made = only(scene.planAndRemember(), CreateMember.class);
             assertThat(made.shard().index()).isEqualTo(2);
             assertThat(made.spec().server().directives()).isEqualTo(EARLIER);
-        }
-
-        @Test
-        void aPodThatEndedBeforeItsServerBeganSaysNothingAgainstTheNewOnes() {
-            first.died("Error", 1, "container prepare: " + Start.OUTDATED);
-            lose(scene.node(2, 1));
-
-            assertThat(scene.planAndRemember().status().message()).doesNotContain("the new spec can't run");
         }
 
         @Test

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.harness.crd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.access.Validity;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
@@ -169,11 +170,18 @@ class CustomResourcesIT {
 
             assertThat(ResourceDecoder.clusterStatus(CustomResourceApi.customObject(stored)))
                     .contains(whole);
-            // A null removes the field, and a cluster has a restore or an import.
-            assertThat(status.remove("import")).isNull();
             assertThat(json(stored).path("status"))
-                    .isEqualTo(Serialization.unmarshal(Serialization.asJson(status), JsonNode.class));
+                    .isEqualTo(withoutNulls(Serialization.unmarshal(Serialization.asJson(status), JsonNode.class)));
         });
+    }
+
+    /** In a merge patch, a null removes its field. */
+    private static JsonNode withoutNulls(JsonNode patch) {
+        if (patch instanceof ObjectNode object) {
+            object.removeNulls();
+            object.forEach(CustomResourcesIT::withoutNulls);
+        }
+        return patch;
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.slf4j.event.Level;
  * A piece of work that log lines belong to, for instance the reconciling of one object.
  *
  * @param name the kind of work, a constant such as {@code reconciling object}
- * @param target the module path, for instance {@code operator::controller}
+ * @param target the module path, for instance {@code operator::controller}. As in the name of a logger, a dot stands for {@code ::}
  * @param level a filter below this level hides the span, but not the events inside
  * @param fields in the given order. Names are unique and not empty. {@code name} is reserved, because the log line uses
  *     it
@@ -36,6 +36,7 @@ public record Span(String name, String target, Level level, List<SpanField> fiel
 
     /** Checks that no field name occurs twice. */
     public Span {
+        target = RustLogFilter.targetOf(target);
         fields = List.copyOf(fields);
         Set<String> seen = new HashSet<>();
         for (SpanField field : fields) {

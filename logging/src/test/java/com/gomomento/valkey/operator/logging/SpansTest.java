@@ -31,6 +31,16 @@ class SpansTest {
     }
 
     @Test
+    void takeTheNameOfALoggerAsTheirTarget() {
+        LogCapture capture = LogCapture.install("operator::x=info");
+
+        Spans.in(Span.of(Level.INFO, log.getName(), "request"), () -> log.info("inside"));
+
+        assertThat(capture.lines().getFirst().path("span").path("name").asText())
+                .isEqualTo("request");
+    }
+
+    @Test
     void passOnResultsAndExceptions() throws IOException {
         assertThat(Spans.<Integer, IOException>call(
                         OUTER, () -> Spans.current().spans().size()))

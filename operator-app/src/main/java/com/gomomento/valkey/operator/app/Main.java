@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.kubernetes.KubernetesUnavailableException;
 import com.gomomento.valkey.operator.kubernetes.WatchHealth;
 import com.gomomento.valkey.operator.logging.LogSetup;
 import com.gomomento.valkey.operator.valkey.GlideValkeyPort;
+import com.gomomento.valkey.operator.valkey.Transport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,12 +90,12 @@ public final class Main {
     }
 
     private static void run(Fabric8KubernetesPort kubernetes, OperatorConfig config) throws InterruptedException {
-        config.transport()
-                .whyUnavailable()
-                .ifPresent(why -> LOG.atWarn().addKeyValue("error", why).log("GLIDE cannot be loaded, using sockets"));
+        // The port would warn, too, but not with the line that LOGGING.md promises.
+        Optional<String> fault = config.transport().whyUnavailable();
+        fault.ifPresent(why -> LOG.atWarn().addKeyValue("error", why).log("GLIDE cannot be loaded, using sockets"));
         FirstSteps starts = new FirstSteps();
         GlideValkeyPort valkey = new GlideValkeyPort(
-                GlideValkeyPort.Settings.DEFAULT.withTransport(config.transport()),
+                GlideValkeyPort.Settings.DEFAULT.withTransport(fault.isEmpty() ? config.transport() : Transport.SOCKET),
                 Clock.systemUTC(),
                 (key, work) -> starts.giveWayTo(() -> Fleet.onHangUp(key, work)));
         Optional<Metrics> metrics = config.metricsPort().map(Main::serveMetrics);

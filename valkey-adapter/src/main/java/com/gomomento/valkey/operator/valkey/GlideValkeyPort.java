@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.valkey;
 
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
 import com.gomomento.valkey.operator.core.observe.LoadSample;
@@ -48,6 +49,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     private static final Duration LARGE_KEY = Duration.ofSeconds(35);
 
     private final Limits limits;
+    private final Transport transport;
     private final InstantSource clock;
     private final Connections connections;
     private final FanOut fanOut;
@@ -79,7 +81,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
      * @param onHangUp must run the work that it is given for a cluster, for instance inside a span of the log
      */
     public GlideValkeyPort(Settings settings, InstantSource clock, BiConsumer<ClusterKey, Runnable> onHangUp) {
-        this.held = new HeldConnections(onHangUp);
+        this.held = new HeldConnections(settings.user(), onHangUp);
         this.limits = new Limits(
                 settings.knock(),
                 settings.observe(),
@@ -88,9 +90,8 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
                 settings.connections(),
                 settings.openingsAtOnce());
         this.clock = clock;
-        boolean glide = settings.transport() == Transport.GLIDE
-                && Transport.GLIDE.whyUnavailable().isEmpty();
-        this.connections = new Connections(limits, glide, System::nanoTime);
+        this.transport = usable(settings.transport());
+        this.connections = new Connections(limits, transport == Transport.GLIDE, settings.user(), System::nanoTime);
         this.fanOut = new FanOut();
         this.observer = new ServerObserver(connections, fanOut, limits);
         this.executor = new ValkeyCommands(connections, fanOut, limits);
@@ -99,8 +100,23 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
         this.housekeeper = Thread.ofVirtual().name("valkey-housekeeper").start(this::keepHouse);
     }
 
+    private static Transport usable(Transport wanted) {
+        Optional<String> why = wanted.whyUnavailable();
+        if (why.isEmpty()) {
+            return wanted;
+        }
+        System.getLogger(GlideValkeyPort.class.getName())
+                .log(System.Logger.Level.WARNING, "GLIDE cannot be loaded, using sockets: " + why.get());
+        return Transport.SOCKET;
+    }
+
+    /** Returns the transport in use. It differs from that of the settings if {@link Transport#whyUnavailable} has a reason. */
+    public Transport transport() {
+        return transport;
+    }
+
     /**
-     * The limits and the transport of a port.
+     * The limits, the transport and the user of a port.
      *
      * @param knock for checking with a plain socket whether a server answers
      * @param observe for one round trip that only reads
@@ -108,7 +124,9 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
      * @param idle after this time without use, a connection is closed
      * @param connections how many connections may be open
      * @param openingsAtOnce how many connections may be opened at the same time, after their servers answered a knock
-     * @param transport what carries questions and commands. If the host can't use it, the port takes {@link Transport#SOCKET}.
+     * @param transport what carries questions and commands. If the host can't use it, the port takes {@link Transport#SOCKET}, and
+     *     logs a warning with {@link System.Logger}.
+     * @param user the user as which the port logs in, with the password of each target
      */
     public record Settings(
             Duration knock,
@@ -117,7 +135,8 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
             Duration idle,
             int connections,
             int openingsAtOnce,
-            Transport transport) {
+            Transport transport,
+            String user) {
 
         /** The limits in production. An observation usually ends within 1.6 s, a command within 2 s. */
         public static final Settings DEFAULT = new Settings(
@@ -135,6 +154,19 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
             }
             Check.atLeast("connections", 1, connections);
             Check.atLeast("openingsAtOnce", 1, openingsAtOnce);
+            Check.notBlank("user", user);
+        }
+
+        /** Creates settings with the operator's own user. */
+        public Settings(
+                Duration knock,
+                Duration observe,
+                Duration command,
+                Duration idle,
+                int connections,
+                int openingsAtOnce,
+                Transport transport) {
+            this(knock, observe, command, idle, connections, openingsAtOnce, transport, InternalUsers.OPERATOR);
         }
 
         /** Creates settings with {@link Transport#SOCKET}. */
@@ -150,7 +182,12 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
 
         /** Returns a copy with another transport. */
         public Settings withTransport(Transport other) {
-            return new Settings(knock, observe, command, idle, connections, openingsAtOnce, other);
+            return new Settings(knock, observe, command, idle, connections, openingsAtOnce, other, user);
+        }
+
+        /** Returns a copy with another user. A server with {@code requirepass}, or without any password, has the user {@code default}. */
+        public Settings withUser(String other) {
+            return new Settings(knock, observe, command, idle, connections, openingsAtOnce, transport, other);
         }
     }
 

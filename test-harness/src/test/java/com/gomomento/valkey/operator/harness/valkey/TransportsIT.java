@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.core.access.Trust;
+import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
@@ -56,6 +57,7 @@ class TransportsIT {
         this.connections = new Connections(
                 new Limits(LIMIT, LIMIT, LIMIT, Duration.ofMinutes(2), 8, 8),
                 transport == Transport.GLIDE,
+                InternalUsers.OPERATOR,
                 System::nanoTime);
         Optional<Trust> trust = tls ? Optional.of(serveTls(folder)) : Optional.empty();
         this.server = servers.start(Release.V9_1);

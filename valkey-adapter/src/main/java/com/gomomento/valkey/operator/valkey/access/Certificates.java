@@ -61,7 +61,8 @@ public final class Certificates implements TlsPort {
     }
 
     private Optional<ServedCertificate> handshake(Target server) {
-        try (SocketLink link = SocketLink.withTls(server, connections.share(server), limits.observe())) {
+        try (SocketLink link =
+                SocketLink.withTls(server, connections.user(), connections.share(server), limits.observe())) {
             List<X509Certificate> chain = link.certificates();
             Instant expiry = chain.stream()
                     .map(certificate -> certificate.getNotAfter().toInstant())

@@ -34,15 +34,7 @@ final class MoveLock implements AutoCloseable {
     private static final List<String> SUBSCRIBE = List.of("SUBSCRIBE", InternalUsers.MOVE_CHANNEL);
     private static final List<String> UNSUBSCRIBE = List.of("UNSUBSCRIBE", InternalUsers.MOVE_CHANNEL);
     private static final List<String> COUNT = List.of("PUBSUB", "NUMSUB", InternalUsers.MOVE_CHANNEL);
-    private static final List<String> END_EXPIRED = List.of(
-            "CLIENT",
-            "KILL",
-            "TYPE",
-            "pubsub",
-            "USER",
-            InternalUsers.OPERATOR,
-            "MAXAGE",
-            Long.toString(MoveLimits.LOCK_EXPIRES.toSeconds()));
+    private static final String EXPIRED_SECONDS = Long.toString(MoveLimits.LOCK_EXPIRES.toSeconds());
 
     private final ValkeyCommands executor;
     private final Connections connections;
@@ -80,7 +72,17 @@ final class MoveLock implements AutoCloseable {
                 }
                 tell(subscriber, UNSUBSCRIBE);
             } else {
-                ask(end, END_EXPIRED);
+                ask(
+                        end,
+                        List.of(
+                                "CLIENT",
+                                "KILL",
+                                "TYPE",
+                                "pubsub",
+                                "USER",
+                                connections.user(),
+                                "MAXAGE",
+                                EXPIRED_SECONDS));
             }
             if (age().compareTo(PATIENCE) > 0
                     || !pause(Duration.ofMillis(ThreadLocalRandom.current().nextLong(10, 50)))) {

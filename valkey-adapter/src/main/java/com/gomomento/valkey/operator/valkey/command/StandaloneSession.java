@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.valkey.command;
 
-import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.observe.StandaloneReport;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.StandalonePort;
@@ -23,9 +22,6 @@ import java.util.SortedMap;
 
 /** The commands for one standalone server. They all use the connection on which {@link #look} was first answered. */
 final class StandaloneSession implements StandalonePort.Session {
-    private static final List<String> CLOSE_OTHERS =
-            List.of("CLIENT", "KILL", "USER", InternalUsers.OPERATOR, "SKIPME", "yes");
-
     /** How long to wait after {@code SHUTDOWN}. The server exits without a reply, which takes a while with much memory, and need not be awaited. */
     private static final Duration ENDING = Duration.ofMillis(50);
 
@@ -76,7 +72,7 @@ final class StandaloneSession implements StandalonePort.Session {
         return tell(
                 List.of(
                         List.of("MULTI"),
-                        CLOSE_OTHERS,
+                        List.of("CLIENT", "KILL", "USER", connections.user(), "SKIPME", "yes"),
                         ReportReader.configSet(Map.of(StandaloneReader.NOTE, note)),
                         replicaof,
                         List.of("EXEC")),
@@ -108,7 +104,7 @@ final class StandaloneSession implements StandalonePort.Session {
 
     @Override
     public ActionResult beginShutdown() {
-        return SocketProbe.sendOnly(shutdown, List.of("SHUTDOWN", "NOSAVE"), limits.observe());
+        return SocketProbe.sendOnly(shutdown, connections.user(), List.of("SHUTDOWN", "NOSAVE"), limits.observe());
     }
 
     @Override

@@ -62,15 +62,17 @@ public final class HeldConnections implements AutoCloseable {
 
     private final Map<ClusterKey, Map<Address, Connection>> clusters = new HashMap<>();
     private final BiConsumer<ClusterKey, Runnable> onHangUp;
+    private final String user;
     private final LongFunction<Duration> untilLogin;
     private boolean closed;
     private long opened;
 
-    public HeldConnections(BiConsumer<ClusterKey, Runnable> onHangUp) {
-        this(onHangUp, new LoginPace(System.nanoTime(), PING)::delay);
+    public HeldConnections(String user, BiConsumer<ClusterKey, Runnable> onHangUp) {
+        this(user, onHangUp, new LoginPace(System.nanoTime(), PING)::delay);
     }
 
-    HeldConnections(BiConsumer<ClusterKey, Runnable> onHangUp, LongFunction<Duration> untilLogin) {
+    HeldConnections(String user, BiConsumer<ClusterKey, Runnable> onHangUp, LongFunction<Duration> untilLogin) {
+        this.user = user;
         this.untilLogin = untilLogin;
         this.onHangUp = onHangUp;
     }
@@ -246,7 +248,7 @@ public final class HeldConnections implements AutoCloseable {
 
                 // Logs in, so that administrators see whose connection this is. It also works without a login.
                 if (ServerIdentity.doubt(server, CONNECT).isEmpty()) {
-                    mine.send(mine.introduction());
+                    mine.send(mine.introduction(user));
                 }
                 tried.countDown();
                 return awaitEnd(mine);

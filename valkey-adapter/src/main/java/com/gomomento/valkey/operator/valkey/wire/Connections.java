@@ -29,13 +29,15 @@ public final class Connections implements AutoCloseable {
     private final Limits limits;
     private final LongSupplier nanoClock;
     private final boolean glide;
+    private final String user;
     private final Map<Address, AdminConnection> open;
     private final Map<ClusterKey, Set<String>> kept;
     private final NamespaceShares shares;
     private final Semaphore openings;
 
     /** Creates connections with GLIDE, whose library must be loaded then, or with plain sockets. */
-    public Connections(Limits limits, boolean glide, LongSupplier nanoClock) {
+    public Connections(Limits limits, boolean glide, String user, LongSupplier nanoClock) {
+        this.user = user;
         this.limits = limits;
         this.glide = glide;
         this.nanoClock = nanoClock;
@@ -48,6 +50,7 @@ public final class Connections implements AutoCloseable {
     private Connections(Connections all) {
         this.limits = all.limits;
         this.glide = false;
+        this.user = all.user;
         this.nanoClock = all.nanoClock;
         this.open = all.open;
         this.kept = all.kept;
@@ -132,6 +135,11 @@ public final class Connections implements AutoCloseable {
         }
     }
 
+    /** Returns the user as which all connections log in. */
+    public String user() {
+        return user;
+    }
+
     /** Returns the share of the namespace that has this server. */
     public NamespaceShares.Share share(Target target) {
         return shares.of(target.ip());
@@ -146,7 +154,7 @@ public final class Connections implements AutoCloseable {
         try (NamespaceShares.Loan _ =
                 share(target).take(Resource.KNOCKS, 1, limits.observe()).orElseThrow(this::crowded)) {
             SocketLink loggedIn = target.tls().isPresent()
-                    ? SocketLink.withTls(target, share(target), limits.observe())
+                    ? SocketLink.withTls(target, user, share(target), limits.observe())
                     : plain(target);
             return adopt(withGlide ? handToGlide(loggedIn, target) : loggedIn, target);
         }
@@ -156,7 +164,7 @@ public final class Connections implements AutoCloseable {
         RespSocket socket = new RespSocket(target);
         try {
             Optional<Unreachable> refusal = ServerIdentity.doubt(target, limits.knock())
-                    .or(() -> SocketProbe.knock(target, socket, limits.knock()));
+                    .or(() -> SocketProbe.knock(target, user, socket, limits.knock()));
             if (refusal.isPresent()) {
                 socket.close();
                 throw new NoAnswer(refusal.get());

@@ -20,6 +20,7 @@ public final class GlideLibrary {
             // The first use of GLIDE's logger loads the library. The logger would print coloured lines to stdout, which
             // is only for the operator's log. So this call also switches it off.
             Logger.init(Logger.Level.OFF);
+            GlideRehearsal.run();
             return Optional.empty();
         } catch (RuntimeException | LinkageError e) {
             return Optional.of("GLIDE's native library can't be loaded into " + System.getProperty("java.io.tmpdir")

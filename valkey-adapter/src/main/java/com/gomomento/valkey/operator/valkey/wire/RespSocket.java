@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.valkey.wire;
 
-import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.valkey.tls.TlsSockets;
 import java.io.EOFException;
@@ -59,8 +58,8 @@ public final class RespSocket implements AutoCloseable {
     }
 
     /** Returns the login for a connection that stays open, so that {@code CLIENT LIST} shows whose it is. */
-    public List<List<String>> introduction() {
-        return List.of(login(InternalUsers.OPERATOR), NAME);
+    public List<List<String>> introduction(String user) {
+        return List.of(login(user), NAME);
     }
 
     public void send(List<List<String>> commands) throws IOException {

@@ -42,9 +42,10 @@ public final class SocketLink implements Link {
      *
      * @param limit for each answer of the server. All of them together get twice as long.
      */
-    public static SocketLink withTls(Target target, NamespaceShares.Share share, Duration limit) throws NoAnswer {
+    public static SocketLink withTls(Target target, String user, NamespaceShares.Share share, Duration limit)
+            throws NoAnswer {
         RespSocket socket = new RespSocket(target);
-        List<List<String>> introduction = socket.introduction();
+        List<List<String>> introduction = socket.introduction(user);
         Deadline deadline = Deadline.after(limit.multipliedBy(2), socket::close);
         try (deadline;
                 ReplyBudget budget = new ReplyBudget(introduction, share, limit)) {

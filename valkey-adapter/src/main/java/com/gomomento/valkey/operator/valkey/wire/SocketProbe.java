@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.valkey.wire;
 
-import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.observe.Listening;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
@@ -27,13 +26,13 @@ public final class SocketProbe {
      * @param limit for the whole check
      * @return why the server can't be used; empty if it can
      */
-    static Optional<Unreachable> knock(Target target, RespSocket socket, Duration limit) {
+    static Optional<Unreachable> knock(Target target, String user, RespSocket socket, Duration limit) {
         long end = System.nanoTime() + limit.toNanos();
         boolean awaitsLogin = false;
         try {
             socket.connect(target.port(), limit);
             awaitsLogin = true;
-            socket.send(List.of(socket.login(InternalUsers.OPERATOR), List.of("PING"), RespSocket.NAME));
+            socket.send(List.of(socket.login(user), List.of("PING"), RespSocket.NAME));
             String login = socket.line(end);
             awaitsLogin = false;
             if (login.startsWith("-")) {
@@ -75,10 +74,10 @@ public final class SocketProbe {
     }
 
     /** Logs in on a new socket and sends one command, without waiting for its answer. The caller closes the socket. */
-    public static ActionResult sendOnly(RespSocket socket, List<String> command, Duration limit) {
+    public static ActionResult sendOnly(RespSocket socket, String user, List<String> command, Duration limit) {
         try {
             socket.dial(limit);
-            socket.send(List.of(socket.login(InternalUsers.OPERATOR)));
+            socket.send(List.of(socket.login(user)));
             if (!socket.line(System.nanoTime() + limit.toNanos()).startsWith("+")) {
                 return new ActionResult.Rejected("the server refused a second connection");
             }

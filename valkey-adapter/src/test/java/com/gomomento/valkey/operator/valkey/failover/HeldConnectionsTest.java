@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.port.SilencePort;
@@ -87,7 +88,7 @@ class HeldConnectionsTest {
         Target target = new Target(
                 PRIMARY, closed.getInetAddress().getHostAddress(), closed.getLocalPort(), SecretText.of("secret"));
         try (FanOut fanOut = new FanOut();
-                HeldConnections held = new HeldConnections((_, report) -> report.run())) {
+                HeldConnections held = new HeldConnections(InternalUsers.OPERATOR, (_, report) -> report.run())) {
             new Silences(held, fanOut).knock(List.of(target), answers::add);
             assertThat(answers.take()).isTrue();
         }
@@ -98,7 +99,8 @@ class HeldConnectionsTest {
     }
 
     private HeldConnections holding(ServerSocket server, Duration untilLogin, Optional<SilencePort.Watch> watch) {
-        HeldConnections lines = new HeldConnections((_, report) -> report.run(), _ -> untilLogin);
+        HeldConnections lines =
+                new HeldConnections(InternalUsers.OPERATOR, (_, report) -> report.run(), _ -> untilLogin);
         Target target = new Target(
                 PRIMARY, server.getInetAddress().getHostAddress(), server.getLocalPort(), SecretText.of("secret"));
         lines.hold(

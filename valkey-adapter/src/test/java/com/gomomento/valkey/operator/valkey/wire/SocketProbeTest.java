@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.valkey.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
@@ -56,7 +57,7 @@ class SocketProbeTest {
 
     private static Optional<Unreachable> knock(int port) throws IOException {
         try (RespSocket socket = new RespSocket(target(port))) {
-            return SocketProbe.knock(target(port), socket, LIMIT);
+            return SocketProbe.knock(target(port), InternalUsers.OPERATOR, socket, LIMIT);
         }
     }
 

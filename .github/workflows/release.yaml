@@ -59,6 +59,8 @@ jobs:
         with:
           persist-credentials: false
       - run: ./dev release "$IMAGE"
+        env:
+          VALKEY_OPERATOR_RELEASE_URL: ${{ github.server_url }}/${{ github.repository }}/releases/download/${{ github.ref_name }}
       - uses: actions/upload-artifact@v4
         with:
           name: dist

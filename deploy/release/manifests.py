@@ -1,8 +1,13 @@
 #!/usr/bin/env python3
-"""Writes the manifests, the Helm chart and the kubectl plugin of a release into a folder. Usage: manifests.py FOLDER IMAGE"""
+"""Writes the manifests, the Helm chart and the kubectl plugin of a release into a folder. Usage: manifests.py FOLDER IMAGE
+
+VALKEY_OPERATOR_RELEASE_URL is the address under which the files will be published. The manifest for krew names it.
+"""
 import gzip
+import hashlib
 import io
 import json
+import os
 import pathlib
 import sys
 import tarfile
@@ -72,6 +77,30 @@ def contents(folder: pathlib.Path, prefix: str) -> dict[str, bytes]:
     return files
 
 
+def krew_manifest(archive: pathlib.Path, version: str) -> str:
+    folder = os.environ.get("VALKEY_OPERATOR_RELEASE_URL") or "https://unpublished.invalid"
+    return f"""apiVersion: krew.googlecontainertools.github.com/v1alpha2
+kind: Plugin
+metadata:
+  name: valkey
+spec:
+  version: v{version}
+  shortDescription: Look at and work with ValkeyClusters
+  description: |
+    Shows the shards, pods, volumes and backups of a cluster of the Valkey Operator,
+    and explains what the operator waits for. Runs valkey-cli, failovers, restarts,
+    backups and restores.
+  caveats: The plugin needs bash and jq.
+  platforms:
+    - selector:
+        matchExpressions:
+          - {{key: os, operator: In, values: [darwin, linux]}}
+      uri: {json.dumps(f"{folder.rstrip('/')}/{archive.name}")}
+      sha256: "{hashlib.sha256(archive.read_bytes()).hexdigest()}"
+      bin: kubectl-valkey
+"""
+
+
 def main(target: pathlib.Path, image: str) -> None:
     crds = sorted(DEPLOY.glob("crds/*.yaml"))
     (target / "operator.yaml").write_text(with_image(DEPLOY / "operator.yaml", image))
@@ -83,8 +112,12 @@ def main(target: pathlib.Path, image: str) -> None:
     lines, at = only_line(DEPLOY / "helm/Chart.yaml", "version: ")
     chart = contents(DEPLOY / "helm", "valkey-operator/")
     chart["valkey-operator/values.yaml"] = with_image(DEPLOY / "helm/values.yaml", image).encode()
-    write_archive(target / f"valkey-operator-{lines[at].split()[1]}.tgz", chart, 0o644)
-    write_archive(target / "kubectl-valkey.tgz", contents(DEPLOY / "plugin", ""), 0o755)
+    version = lines[at].split()[1]
+    write_archive(target / f"valkey-operator-{version}.tgz", chart, 0o644)
+
+    plugin = target / "kubectl-valkey.tgz"
+    write_archive(plugin, contents(DEPLOY / "plugin", ""), 0o755)
+    (target / "valkey.yaml").write_text(krew_manifest(plugin, version))
 
 
 if __name__ == "__main__":

@@ -1,4 +1,6 @@
 """What deploy/release/manifests.py writes, and which images the repository names."""
+import hashlib
+import os
 import pathlib
 import re
 import subprocess
@@ -11,12 +13,13 @@ from rendering import CHART, DEPLOY, ROOT, objects, pod, render
 
 DEFAULT_IMAGE = pod(objects((DEPLOY / "operator.yaml").read_text()))["spec"]["containers"][0]["image"]
 IMAGE = "registry.example:5000/team/operator:1"
+URL = "https://example.com/releases/v1/"
 
 
 class Release(unittest.TestCase):
     def write(self) -> pathlib.Path:
         folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        subprocess.run([DEPLOY / "release/manifests.py", folder, IMAGE], check=True)
+        subprocess.run([DEPLOY / "release/manifests.py", folder, IMAGE], env=os.environ | {"VALKEY_OPERATOR_RELEASE_URL": URL}, check=True)
         return folder
 
     def test_manifests_and_chart_differ_from_the_repository_only_in_the_image(self) -> None:
@@ -53,6 +56,16 @@ class Release(unittest.TestCase):
     def test_the_plugin_can_be_run(self) -> None:
         with tarfile.open(self.write() / "kubectl-valkey.tgz") as plugin:
             self.assertEqual({"kubectl-valkey": 0o755, "kubectl_complete-valkey": 0o755}, {file.name: file.mode for file in plugin})
+
+    def test_krew_finds_and_verifies_the_plugin(self) -> None:
+        folder = self.write()
+        spec = yaml.safe_load((folder / "valkey.yaml").read_text())["spec"]
+        (platform,) = spec["platforms"]
+        archive = folder / platform["uri"].removeprefix(URL)
+        self.assertEqual(hashlib.sha256(archive.read_bytes()).hexdigest(), platform["sha256"])
+        self.assertEqual("v" + DEFAULT_IMAGE.split(":")[1], spec["version"])
+        with tarfile.open(archive) as plugin:
+            self.assertIn(platform["bin"], plugin.getnames())
 
     def test_a_second_run_writes_the_same_bytes(self) -> None:
         first, second = ({file.name: file.read_bytes() for file in self.write().iterdir()} for _ in range(2))

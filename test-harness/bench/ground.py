@@ -7,6 +7,7 @@ import socket
 import subprocess
 import sys
 import time
+from collections.abc import Callable
 
 UTIME, STIME, STARTTIME = 14, 15, 22
 KUBECTL = [os.path.join(os.environ["VALKEY_OPERATOR_IT_BIN_DIR"], "kubectl"),
@@ -36,13 +37,13 @@ def tool(name):
     return [f"{libraries}/ld-linux-x86-64.so.2", "--library-path", libraries, "--argv0", name, f"{root}/usr/bin/{name}"]
 
 
-def until(what, holds):
-    """Waits for up to a minute, and returns the seconds that it took."""
+def until(what: str, holds: Callable[[], object], seconds: float = 60, pause: float = 0.02) -> float:
+    """Waits for something to hold, and returns the seconds that it took. The pause is the resolution of that figure."""
     begin = time.monotonic()
     while not holds():
-        if time.monotonic() > begin + 60:
-            sys.exit(f"waited for 60 s for {what}")
-        time.sleep(0.02)
+        if time.monotonic() > begin + seconds:
+            sys.exit(f"waited for {seconds} s for {what}")
+        time.sleep(pause)
     return time.monotonic() - begin
 
 

@@ -18,6 +18,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -61,9 +63,10 @@ public final class Authority {
         return new Authority(folder.resolve("below"), root, own.certificate());
     }
 
-    /** The extensions that the certificate of a cluster needs. */
-    public static String extensions(String host) {
-        return "extendedKeyUsage=serverAuth,clientAuth\nsubjectAltName=DNS:" + host + ",DNS:*." + host + "\n";
+    /** The extensions that the certificate of a cluster needs, with further DNS names. */
+    public static String extensions(String host, String... more) {
+        return "extendedKeyUsage=serverAuth,clientAuth\nsubjectAltName=DNS:" + host + ",DNS:*." + host
+                + Stream.of(more).map(name -> ",DNS:" + name).collect(Collectors.joining()) + "\n";
     }
 
     /** Issues the certificate of a cluster. */

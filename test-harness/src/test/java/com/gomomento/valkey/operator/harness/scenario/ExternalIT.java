@@ -209,9 +209,7 @@ class ExternalIT {
     }
 
     private static Reply ask(String address, long port, String... command) {
-        try (RespConnection connection = RespConnection.open(address, (int) port, Duration.ofSeconds(2))) {
-            ServerView.Login login = Door.TESTER.login().orElseThrow();
-            connection.call("AUTH", login.user(), login.password());
+        try (RespConnection connection = RespConnection.open(address, (int) port, Door.TESTER, Duration.ofSeconds(2))) {
             return connection.call(command);
         } catch (IOException e) {
             throw new UncheckedIOException(address + ":" + port, e);

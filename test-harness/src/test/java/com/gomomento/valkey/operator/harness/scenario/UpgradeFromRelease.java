@@ -93,12 +93,9 @@ final class UpgradeFromRelease {
     private static Claims create(
             Scenario scenario, Authority ca, String name, int shards, int replicas, Map<String, ?> more)
             throws IOException, GeneralSecurityException {
-        String host = name + "." + scenario.namespace() + ".svc.cluster.local";
-        String extensions = Authority.extensions(host)
-                .replace(
-                        "DNS:" + host,
-                        "DNS:" + host + ",DNS:" + host.replaceFirst("\\.", "-primary.") + ",DNS:"
-                                + host.replaceFirst("\\.", "-replicas."));
+        String domain = "." + scenario.namespace() + ".svc.cluster.local";
+        String extensions =
+                Authority.extensions(name + domain, name + "-primary" + domain, name + "-replicas" + domain);
         TlsFiles files = ca.issue("valkey", Authority.P256, extensions, Duration.ZERO, Duration.ofDays(365));
         scenario.secret(name + "-tls", files.data(""));
         Map<String, Object> spec = Backups.spec(scenario.plainConfig(), shards, replicas, more);

@@ -29,11 +29,16 @@ final class Seeds {
                 .toList();
     }
 
+    static Coverage coverage(List<Long> seeds) {
+        Coverage coverage = new Coverage();
+        seeds.forEach(seed -> Week.draw(seed).allDays().forEach(coverage::add));
+        return coverage;
+    }
+
     /** Returns the list with further seeds for the pairs that it lacks. It adds the week with the most new pairs, again and again. */
     static List<Long> search() throws IOException {
         List<Long> seeds = new ArrayList<>(listed());
-        Coverage coverage = new Coverage();
-        seeds.forEach(seed -> Week.draw(seed).allDays().forEach(coverage::add));
+        Coverage coverage = coverage(seeds);
         List<List<Enum<?>>> pairs = coverage.missing();
         Map<List<Enum<?>>, Integer> index = new HashMap<>();
         pairs.forEach(pair -> index.put(pair, index.size()));

@@ -259,8 +259,8 @@ final class Tenant implements AutoCloseable {
 
     private void issueCertificate() {
         if (specs.shape().has(Feature.TLS)) {
-            String extensions = Authority.extensions(specs.host("")).strip() + ",DNS:" + specs.host("-primary")
-                    + ",DNS:" + specs.host("-replicas") + ",DNS:*." + Specs.DOMAIN + "\n";
+            String extensions = Authority.extensions(
+                    specs.host(""), specs.host("-primary"), specs.host("-replicas"), "*." + Specs.DOMAIN);
             TlsFiles files = authority.issue("valkey", Authority.P256, extensions, Duration.ZERO, Duration.ofDays(365));
             certificate = Optional.of(files);
             scenario.secret(specs.tlsSecret(), files.data(""));

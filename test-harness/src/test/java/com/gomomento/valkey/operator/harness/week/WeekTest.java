@@ -30,11 +30,8 @@ class WeekTest {
                                     Seeds.search().stream().map(String::valueOf))
                             .toList());
         }
-        Coverage coverage = new Coverage();
 
-        Seeds.listed().forEach(seed -> Week.draw(seed).allDays().forEach(coverage::add));
-
-        assertThat(coverage.missing()).isEmpty();
+        assertThat(Seeds.coverage(Seeds.listed()).missing()).isEmpty();
     }
 
     @Test

@@ -40,8 +40,8 @@
     <aws.version>2.59.7</aws.version>
     <zstd.version>1.5.7-9</zstd.version>
     <glide.version>2.3.1</glide.version>
-    <!-- GLIDE holds native code. The image for arm64 is built with linux-aarch_64. -->
-    <glide.classifier>linux-x86_64</glide.classifier>
+    <!-- Without a classifier, GLIDE has the native code of all systems. The image names its own, which saves 30 MB. -->
+    <glide.classifier/>
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -356,6 +356,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- A plain "verify" needs only a JDK and some minutes. ./dev also runs the tests that take long or need other programs. -->
+      <id>short</id>
+      <activation>
+        <property>
+          <name>!all.tests</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>long,fresh,needs-programs</excludedGroups>
+      </properties>
+    </profile>
     <profile>
       <!-- Publishes a library's first name, too. Its jar in the folder target keeps that name, for class paths that have it. -->
       <id>relocation</id>

@@ -153,7 +153,7 @@ maven() {
     # Compilers and tests have their own JVMs. Maven's optimising JIT and a concurrent collector would only take time from them.
     local options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED)
     (cd "$ROOT" && MAVEN_OPTS="${options[*]} ${MAVEN_OPTS:-}" \
-        timeout --foreground "${VALKEY_OPERATOR_MAVEN_SECONDS:-7200}" mvn -B -ntp "$@" 9>&-)
+        timeout --foreground "${VALKEY_OPERATOR_MAVEN_SECONDS:-7200}" mvn -B -ntp -Dall.tests "$@" 9>&-)
 }
 
 # command_release [IMAGE]: finds or installs the tools of deploy/release/release.sh, and runs it. Only installing needs root.

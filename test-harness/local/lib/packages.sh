@@ -27,7 +27,7 @@ require_debian_root() {
     [ "$why" ] || [ "$(dpkg --print-architecture)" = amd64 ] || why="this machine is not amd64"
     [ "$why" ] || [ "$(id -u)" = 0 ] || why="this needs root (network namespaces, cgroups, apt-get)"
     [ -z "$why" ] ||
-        die "$why. For a Kubernetes of your own, see docs/user/INSTALL.md"
+        die "$why. ./mvnw verify runs the tests that need only JDK 25. For a Kubernetes of your own, see docs/user/INSTALL.md"
 }
 
 # is_there THING: a command or an absolute path.

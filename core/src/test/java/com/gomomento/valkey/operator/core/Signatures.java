@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  */
 final class Signatures {
 
-    /** The rooms of planner and loop: public so that they can see each other, and promised to nobody. */
-    private static final String ROOMS = ".*\\.core\\.(plan|reconcile)\\..*";
+    /** The rooms of planner and loop, and the package secret: public so that other packages can see them, and promised to nobody. */
+    private static final String ROOMS = ".*\\.core\\.((plan|reconcile)\\..*|secret)";
 
     private Signatures() {}
 

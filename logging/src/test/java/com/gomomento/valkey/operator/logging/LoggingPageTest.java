@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +104,7 @@ class LoggingPageTest {
     }
 
     @Test
+    @Tag("needs-programs")
     void jqFindsLinesAsThePageSays() throws IOException, InterruptedException {
         assertThat(jqIsThere())
                 .as("this test needs jq; install it with: apt-get install jq")

@@ -19,10 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each fault of a TLS Secret has its sentence, and files work in the forms in which people have them. */
+@Tag("needs-programs")
 class TlsSecretTest {
     private static final String HOST = "cache.shop.svc.example.org";
     private static final String USUAL = Authority.extensions(HOST);

@@ -13,12 +13,25 @@
 
   <artifactId>embedding-example</artifactId>
   <name>Valkey Operator: example of embedding</name>
-  <description>The operator's loop in somebody else's simulation. Explained in docs/dev/EMBEDDING.md.</description>
+  <description>Programs and tests that use the libraries. Explained in docs/dev/EMBEDDING.md.</description>
 
   <dependencies>
     <dependency>
       <groupId>com.gomomento.valkey.operator</groupId>
       <artifactId>valkey-operator-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.gomomento.valkey.operator</groupId>
+      <artifactId>valkey-operator-valkey-adapter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.gomomento.valkey.operator</groupId>
+      <artifactId>valkey-operator-logging</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.gomomento.valkey.operator</groupId>
+      <artifactId>valkey-operator-simulator</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

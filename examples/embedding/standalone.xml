@@ -39,5 +39,34 @@
       <groupId>com.gomomento.valkey.operator</groupId>
       <artifactId>valkey-operator-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.gomomento.valkey.operator</groupId>
+      <artifactId>valkey-operator-valkey-adapter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.gomomento.valkey.operator</groupId>
+      <artifactId>valkey-operator-logging</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.gomomento.valkey.operator</groupId>
+      <artifactId>valkey-operator-simulator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <version>6.1.3</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The default of older Mavens does not find JUnit's tests. -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <version>3.6.1</version>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares the public API of the built modules with that of each released commit, with japicmp. Fails if a program that was
-# written for such a commit no longer links or compiles. docs/dev/EMBEDDING.md lists the packages that are compared.
+# written for such a commit no longer links or compiles. docs/dev/COMPATIBILITY.md lists the packages that are compared.
 set -euo pipefail
 
 ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -13,7 +13,7 @@ MODULES=(core logging valkey-adapter k8s-adapter operator-app test-harness/sim)
 BASE=com.gomomento.valkey.operator
 # The jar with the classifier "fixtures" holds this package's MadeUpCluster. The released commits are compiled with the scenes that it needs.
 FIXTURES=${BASE//.//}/core/plan
-PAGE=docs/dev/EMBEDDING.md
+PAGE=docs/dev/COMPATIBILITY.md
 KEPT=$CACHE/api
 # These programs run for seconds, which is too short for the optimising compiler.
 BRIEF=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)

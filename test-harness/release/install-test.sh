@@ -70,7 +70,7 @@ scales_to 2
 # runs_example: builds the example in the work folder, with none of this project's libraries that an earlier run has left.
 runs_example() {
     rm -rf "$work/target"
-    maven -f "$work/pom.xml" compile dependency:copy-dependencies
+    maven -f "$work/pom.xml" test dependency:copy-dependencies
     "$JAVA_HOME/bin/java" -cp "$work/target/classes:$work/target/dependency/*" example.embedding.Simulation | grep -ic active
     rm -r "$work/m2/com/gomomento"
 }
@@ -81,10 +81,11 @@ echo "== The example, with libraries from a git URL"
 cp -r "$HOME/.m2/repository" "$work/m2"
 rm -rf "$work/m2/com/gomomento"
 mkdir "$work/src"
-cp -r examples/embedding/src/main "$work/src"
+cp -r examples/embedding/src/{main,test} "$work/src"
+find "$work/src/test" -name '*.java' ! -name FailoverTest.java -delete
 sed s/valkey-operator-core/core/ examples/embedding/standalone.xml >"$work/pom.xml" # by its first name
 git clone -q "file://$PWD" "$work/clone"
-maven -f "$work/clone/pom.xml" -pl bom,core -am install -DskipUnitTests
+maven -f "$work/clone/pom.xml" -pl bom,logging,valkey-adapter,test-harness/sim -am install -DskipUnitTests
 runs_example
 
 echo "== The example, with the libraries of the release"

@@ -42,7 +42,7 @@ class ApiTest {
                         Added:%s
                         If that is meant, write the file anew and commit it:
                           %s
-                        What is removed or changed breaks those who embed core: say in docs/dev/EMBEDDING.md what they do instead.""", FILE, lines(removed), lines(added), COMMAND)
+                        What is removed or changed breaks those who embed core: say in docs/dev/COMPATIBILITY.md what they do instead.""", FILE, lines(removed), lines(added), COMMAND)
                 .isEmpty();
     }
 

@@ -117,9 +117,9 @@ class PagesTest {
         Map<String, String> pages = Map.of(
                 "sh", ".*", // CommandsIT runs it
                 "yaml", ".*", // CommandsIT applies it
-                "text", "docs/(user/MESSAGES|dev/EMBEDDING)\\.md", // MessagesTest, SimulationTest; elsewhere the output
-                // of commands
-                "java", "docs/dev/EMBEDDING\\.md", // SimulationTest
+                "text", "docs/(user/MESSAGES|dev/EMBEDDING)\\.md", // MessagesTest, PageTest; elsewhere it is output
+                "java", "docs/dev/EMBEDDING\\.md", // PageTest
+                "xml", "docs/dev/EMBEDDING\\.md", // PageTest
                 "json", "docs/user/(LOGGING|BACKUP_FORMAT)\\.md"); // LoggingPageTest, ManifestTest
         List<String> untested = new ArrayList<>();
         for (String page : Pages.all()) {
@@ -139,6 +139,7 @@ class PagesTest {
     }
 
     @Test
+    @Tag("needs-programs")
     void aBlockThatIsNotRunHasAReasonAndIsValidShell() throws IOException, InterruptedException {
         List<Pages.Block> notRun = Pages.all().stream()
                 .flatMap(page -> Pages.blocks(page, "sh").stream())

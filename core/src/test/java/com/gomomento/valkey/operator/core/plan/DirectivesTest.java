@@ -97,7 +97,7 @@ class DirectivesTest {
         assertThat(madeWith(scene)).isEqualTo(NEW);
     }
 
-    /** For instance a late {@code CONFIG SET} of a second operator. Found by the simulator. */
+    /** For instance a late {@code CONFIG SET} of a second operator. */
     @Test
     void whatAServerIsToldByOthersIsNoticedAndSetBack() {
         Scene scene = changed(1, 0, OLD);

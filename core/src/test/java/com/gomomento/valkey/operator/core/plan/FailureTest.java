@@ -120,7 +120,7 @@ class FailureTest {
         assertThat(scene.plan().status().message()).contains("every copy of shard 0 was lost");
     }
 
-    /** Found by the simulator: it had led the shard, was cut off, and has not been in sync with the one that was elected. */
+    /** It had led the shard, was cut off, and has not been in sync with the one that was elected. */
     @Test
     void aFormerPrimaryHoldsACopyThoughItNeverWasInSync() {
         Scene scene = Scene.active(3, 1);
@@ -138,7 +138,7 @@ class FailureTest {
     }
 
     /**
-     * Found by the simulator, and then seen on real servers: a replica goes on looking at the address of its dead primary, and
+     * A replica goes on looking at the address of its dead primary, and
      * copies the emptiness of whoever has it next.
      */
     @Test
@@ -161,7 +161,7 @@ class FailureTest {
         assertThat(actions(scene.plan(), KubernetesAction.CreateMember.class)).hasSize(1);
     }
 
-    /** Found by the simulator: such a replica is elected, and was deleted just then. */
+    /** Such a replica is elected, and was deleted just then. */
     @Test
     void aReplicaThatHasCopiedAnEmptyPrimaryHoldsACopyThoughItTellsNoOffset() {
         Scene scene = Scene.active(3, 1);
@@ -197,7 +197,7 @@ class FailureTest {
         return line;
     }
 
-    /** Found by the simulator: nobody is elected for it, and its seat is filled, so that no newcomer would lead either. */
+    /** Nobody is elected for it, and its seat is filled, so that no newcomer would lead either. */
     @Test
     void aReplicaOfADeadPrimaryWithoutSlotsBecomesThePrimary() {
         Scene scene = Scene.active(2, 1);
@@ -273,7 +273,7 @@ class FailureTest {
         assertThat(only(scene.plan(), ValkeyAction.ClaimSlots.class).node()).isEqualTo(fresh.name);
     }
 
-    /** Found by the simulator: a primary died, and somebody deleted its ValkeyNode. */
+    /** A primary died, and somebody deleted its ValkeyNode. */
     @Test
     void aDeadOwnerOfWhomNothingIsLeftIsForgottenToo() {
         Scene scene = Scene.active(2, 0);
@@ -290,7 +290,7 @@ class FailureTest {
         assertThat(actions(scene.plan(), ValkeyAction.Forget.class)).noneMatch(ValkeyAction.Forget::withSlots);
     }
 
-    /** Found by the simulator: the news of a pod came late to one of two operators. */
+    /** The news of a pod came late to one of two operators. */
     @Test
     void anOwnerOfWhomNothingIsKnownIsNotLostWhileItsPeersReachIt() {
         Scene scene = Scene.active(3, 1);
@@ -319,7 +319,7 @@ class FailureTest {
         assertThat(plan.status().message()).contains("may hold its data");
     }
 
-    /** Found by the simulator: the cluster was called Active while the last pod of a leaving shard was still ending. */
+    /** The cluster was called Active while the last pod of a leaving shard was still ending. */
     @Test
     void aLostMemberOfAShardThatLeavesIsToldAlsoAfterCrashes() {
         Scene scene = Scene.active(1, 0);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Who follows whom, and who believes it. */
 class FollowTest {
 
-    /** Found by the simulator: peers take what a former primary says for old news if its config epoch was greater. */
+    /** Peers take what a former primary says for old news if its config epoch was greater. */
     @Test
     void aPrimaryWhoseReplicaIsHeldForAPrimaryGetsAGreaterEpoch() {
         Scene scene = Scene.active(3, 1);
@@ -33,7 +33,7 @@ class FollowTest {
         assertThat(only(scene.plan(), ValkeyAction.BumpEpoch.class).node()).isEqualTo(lead.name);
     }
 
-    /** Found by the simulator: a replica that knew the slots of one primary alone was elected by its vote. */
+    /** A replica that knew the slots of one primary alone was elected by its vote. */
     @Test
     void withThreeShardsANewPodWaitsOnlyToHearFromItsOwnPrimary() {
         Scene scene = Scene.active(3, 0);
@@ -48,7 +48,7 @@ class FollowTest {
         }
     }
 
-    /** Found by the simulator: a replica that knew three of five primaries was elected by two, and erased its primary's writes. */
+    /** A replica that knew three of five primaries was elected by two, and erased its primary's writes. */
     @Test
     void aNewPodFollowsOnlyWhenItHasHeardFromEveryPrimary() {
         Scene scene = Scene.active(5, 0);
@@ -78,7 +78,7 @@ class FollowTest {
         assertThat(only(scene.plan(), ValkeyAction.Replicate.class).node()).isEqualTo(newcomer.name);
     }
 
-    /** Found by the simulator: the successor had the same config epoch, and no greater one to take. */
+    /** The successor had the same config epoch, and no greater one to take. */
     @Test
     void whereADeadOwnerIsStillBelievedInAllTakeNewEpochs() {
         Scene scene = Scene.active(2, 1);
@@ -97,7 +97,7 @@ class FollowTest {
                 .containsExactly(scene.node(0, 0).name, heir.name);
     }
 
-    /** Found by the simulator: the replacement of the dead primary waited for an owner, and the new epochs waited for the replacement. */
+    /** The replacement of the dead primary waited for an owner, and the new epochs waited for the replacement. */
     @Test
     void aNewPodInTheShardDoesNotHoldUpTheNewEpochs() {
         Scene scene = Scene.active(2, 1);
@@ -118,7 +118,7 @@ class FollowTest {
     }
 
     /**
-     * Found by the simulator: a primary was cut off, the others elected a replica, that one died, and the first came back. Who
+     * A primary was cut off, the others elected a replica, that one died, and the first came back. Who
      * had followed the elected one was told to copy what the first had from before.
      */
     @Test

@@ -98,7 +98,7 @@ class GuardsTest extends GuardsFixture {
         goes(forget(true, false));
     }
 
-    /** Found by the simulator: it had been elected behind a cut, and its replica was heard before it. */
+    /** It had been elected behind a cut, and its replica was heard before it. */
     @Test
     void nobodyForgetsWhomAnotherLiveNodeFollows() {
         third.follows = Optional.of(PEER);

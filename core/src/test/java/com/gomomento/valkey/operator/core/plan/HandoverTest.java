@@ -96,7 +96,7 @@ class HandoverTest {
         assertThat(only(scene.plan(), Failover.class).node()).isEqualTo(fresh.name);
     }
 
-    /** Found by the simulator: a drain evicted the new primary, which the budget did not protect yet. */
+    /** A drain evicted the new primary, which the budget did not protect yet. */
     @Test
     void theOnlyCopyIsNotHandedToAPodThatIsNotReady() {
         Scene scene = Scene.active(2, 0);
@@ -112,7 +112,7 @@ class HandoverTest {
                 .isEqualTo(fresh.name);
     }
 
-    /** Found by the simulator: the second replica had received more data by then. */
+    /** The second replica had received more data by then. */
     @Test
     void noOtherReplicaIsAskedWhileOneTakesOver() {
         first.offset = 500;
@@ -123,7 +123,7 @@ class HandoverTest {
         assertThat(actions(scene.plan(), Failover.class)).isEmpty();
     }
 
-    /** Found by the simulator: another shard became ready in the moment between the order and the change. */
+    /** Another shard became ready in the moment between the order and the change. */
     @Test
     void noOtherShardIsDisturbedWhileOneTakesOver() {
         Scene scene = Scene.active(3, 1);
@@ -160,7 +160,7 @@ class HandoverTest {
         assertThat(triesAt(failed.plusSeconds(40))).isTrue();
     }
 
-    /** Found by the simulator: members answer one after the other, and each told of the time at which it was a replica. */
+    /** Members answer one after the other, and each told of the time at which it was a replica. */
     @Test
     void nobodyHandsOverWhileAnotherShardChangesHands() {
         Scene two = Scene.active(4, 0);

@@ -188,7 +188,7 @@ class MembershipTest {
         assertThat(scene.plan().ledger().crashes()).isEmpty();
     }
 
-    /** Found by the simulator: two dead pods of one shard were each counted anew at every step, up to 995 times. */
+    /** Two dead pods of one shard were each counted anew at every step, up to 995 times. */
     @Test
     void membersThatOneFaultEndedCountOnceHoweverOftenTheyAreSeen() {
         Scene scene = Scene.active(1, 1);
@@ -205,7 +205,7 @@ class MembershipTest {
                 .containsExactly(1);
     }
 
-    /** Found by the simulator: of two operators, one saw a new member's ValkeyNode before its pod and had it forgotten. */
+    /** Of two operators, one saw a new member's ValkeyNode before its pod and had it forgotten. */
     @Test
     void aPodThatIsMerelyMissingIsForgottenOnlyOnceNobodyReachesIt() {
         Scene scene = Scene.active(2, 1);
@@ -223,7 +223,7 @@ class MembershipTest {
         assertThat(actions(scene.plan(), ValkeyAction.Forget.class)).hasSize(3);
     }
 
-    /** Found by the simulator: its address was another pod's while the news of its end was on its way. */
+    /** Its address was another pod's while the news of its end was on its way. */
     @Test
     void aLostMemberThatWasWrittenDownWithTheIdOfALivingOneIsRemoved() {
         Scene scene = Scene.active(2, 1);

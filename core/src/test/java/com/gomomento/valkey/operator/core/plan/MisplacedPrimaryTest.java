@@ -97,7 +97,7 @@ class MisplacedPrimaryTest {
         assertThat(claim.slots()).isEqualTo(SlotSet.share(0, 3));
     }
 
-    /** Found by the simulator: it was sent home, and what it had copied was gone. */
+    /** It was sent home, and what it had copied was gone. */
     @Test
     void whoHoldsTheLastCopyOfAnotherShardTakesOver() {
         Scene scene = Scene.active(2, 1);
@@ -114,7 +114,7 @@ class MisplacedPrimaryTest {
         assertThat(takeover.mode()).isEqualTo(Failover.Mode.TAKEOVER);
     }
 
-    /** Found by the simulator: only the shard's own members were waited for. */
+    /** Only the shard's own members were waited for. */
     @Test
     void aLastCopyThatIsSilentIsWaitedForWhereverItIsFrom() {
         Scene scene = Scene.active(3, 1);
@@ -129,7 +129,7 @@ class MisplacedPrimaryTest {
         assertThat(actions(scene.plan(), Forget.class)).anyMatch(Forget::withSlots);
     }
 
-    /** Found by the simulator: the shard seemed to have nobody who had answered, and no other got slots. */
+    /** The shard seemed to have nobody who had answered, and no other got slots. */
     @Test
     void creationGoesOnWhileAShardIsLedByAnothersMember() {
         Scene scene = Scene.active(3, 1);
@@ -143,7 +143,7 @@ class MisplacedPrimaryTest {
         assertThat(only(scene.plan(), ClaimSlots.class).node()).isEqualTo(scene.node(2, 0).name);
     }
 
-    /** Found by the simulator: nobody of it was a primary, so that nobody could be given its slots. */
+    /** Nobody of it was a primary, so that nobody could be given its slots. */
     @Test
     void aShardOfWhichAllCopyOthersGetsANewLeader() {
         Scene scene = Scene.active(3, 1);

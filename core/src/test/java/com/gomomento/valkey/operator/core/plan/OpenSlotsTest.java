@@ -31,7 +31,7 @@ class OpenSlotsTest {
         Plans.open(node, new OpenSlot(5, outgoing, peer), new OpenSlot(6, outgoing, peer));
     }
 
-    /** Found by the simulator: slots that reach a server while it refuses clients are not served. */
+    /** Slots that reach a server while it refuses clients are not served. */
     @Test
     void openSlotsWaitForATargetThatServes() {
         open(source, target.id, true);
@@ -125,7 +125,7 @@ class OpenSlotsTest {
         assertThat(actions(plan, ValkeyAction.CloseSlots.class)).isEmpty();
     }
 
-    /** Found by the simulator: of two operators, one had moved some of them to a third node. */
+    /** Of two operators, one had moved some of them to a third node. */
     @Test
     void whatHasGoneElsewhereMeanwhileIsWaitedForNoMoreAndTheRestIsMoved() {
         open(target, source.id, false);
@@ -313,7 +313,7 @@ class OpenSlotsTest {
         assertThat(actions(scene.plan(), ValkeyAction.CloseSlots.class)).isEmpty();
     }
 
-    /** Found by the simulator: a scale-in stood still, since the shard that was to receive the rest took part in that "move". */
+    /** A scale-in stood still, since the shard that was to receive the rest took part in that "move". */
     @Test
     void slotsThatAReplicaOfADrainedShardHoldsForOpenAreClosedToo() {
         scene.shards = 2;

@@ -11,7 +11,7 @@ import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Slots that some hold to be a node's, which says itself that it does not have them. Found by the simulator. */
+/** Slots that some hold to be a node's, which says itself that it does not have them. */
 class OrphanedSlotsTest {
 
     private final Scene scene = Scene.active(3, 1);

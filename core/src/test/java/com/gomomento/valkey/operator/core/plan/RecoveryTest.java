@@ -83,7 +83,7 @@ class RecoveryTest {
         assertThat(plan.status().message()).contains("reading the volumes").doesNotContain("skip-volumes");
     }
 
-    /** Found by a production week: the peers kept their links to a pod that was deleted by force, and the shard was given up beside its volume. */
+    /** The peers kept their links to a pod that was deleted by force, and the shard was given up beside its volume. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void nothingIsGivenUpWhileOnlyThePeersStillReachADeletedPod(boolean podExists) {

@@ -125,7 +125,7 @@ class RejoinTest {
         assertThat(released(plan)).isEmpty();
     }
 
-    /** Found by a production week: each such pod ended the start, and new replicas were made and removed for a minute. */
+    /** Each such pod ended the start, and new replicas were made and removed for a minute. */
     @Test
     void aStartGoesOnWhileThePeersStillReachAnEmptyPodThatWasRemovedForIt() {
         SceneNode started = world.pods.load(memberOnVolume());

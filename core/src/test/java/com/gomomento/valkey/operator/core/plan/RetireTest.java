@@ -178,7 +178,7 @@ class RetireTest {
         }
     }
 
-    /** Found by the simulator: a replica that knew little of the slots was elected first, for four of them. */
+    /** A replica that knew little of the slots was elected first, for four of them. */
     @Test
     void aSurplusReplicaStaysWhileItsDeadPrimaryStillOwnsSlots() {
         Scene scene = Scene.active(3, 2);
@@ -257,7 +257,7 @@ class RetireTest {
         assertThat(reasons(scene)).anyMatch(leaves(second, first));
     }
 
-    /** Found by the simulator: somebody had deleted the ValkeyNode of a replica that was cut off just then. */
+    /** Somebody had deleted the ValkeyNode of a replica that was cut off just then. */
     @Test
     void aDeadPrimaryIsNotForgottenWhileAMemberWithoutAValkeyNodeMayFollowIt() {
         Scene scene = Scene.active(3, 2);

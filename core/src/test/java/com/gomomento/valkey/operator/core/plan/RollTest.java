@@ -77,7 +77,7 @@ class RollTest {
         assertThat(only(scene.plan(), KubernetesAction.DeletePod.class).name()).isEqualTo(old.name);
     }
 
-    /** Found by the simulator: a replica that had not heard of all its primary's slots was elected, and got only some. */
+    /** A replica that had not heard of all its primary's slots was elected, and got only some. */
     @Test
     void aReplacedPrimaryThatKeptSlotsIsDrainedBeforeItGoes() {
         Scene scene = outdated(2, 0);
@@ -105,7 +105,7 @@ class RollTest {
     }
 
     /**
-     * Found by the simulator: until the former primary follows the new one, its shard lacks a copy. A second hand-over
+     * Until the former primary follows the new one, its shard lacks a copy. A second hand-over
      * would disturb two shards at once.
      */
     @Test
@@ -143,7 +143,7 @@ class RollTest {
         assertThat(only(scene.plan(), ValkeyAction.Failover.class).node()).isEqualTo(replica.name);
     }
 
-    /** Found by the simulator: the successor was deleted, and by then it owned the slots. */
+    /** The successor was deleted, and by then it owned the slots. */
     @Test
     void aSuccessorThatWasJustToldToTakeOverStaysThoughTheChangeIsTakenBack() {
         Scene scene = Scene.active(1, 0);

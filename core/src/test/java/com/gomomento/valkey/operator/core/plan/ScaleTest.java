@@ -87,7 +87,7 @@ class ScaleTest {
         assertThat(actions(scene.plan(), ValkeyAction.MoveSlots.class)).isEmpty();
     }
 
-    /** Found by the simulator: slots were unserved until the engine's pause after a start was over. */
+    /** Slots were unserved until the engine's pause after a start was over. */
     @Test
     void aServerThatRefusesClientsYetGetsNoSlot() {
         Scene scene = grown(3, 4);
@@ -96,7 +96,7 @@ class ScaleTest {
         assertThat(actions(scene.plan(), ValkeyAction.MoveSlots.class)).isEmpty();
     }
 
-    /** Found by the simulator: a server refuses its clients for some seconds after it was in a minority. */
+    /** A server refuses its clients for some seconds after it was in a minority. */
     @Test
     void nothingIsMovedWhileItsOwnerRefusesClients() {
         Scene scene = grown(1, 2);
@@ -276,7 +276,7 @@ class ScaleTest {
     }
 
     /**
-     * Found by the simulator: a primary without slots has no vote. If another primary is dead, the rest may be a
+     * A primary without slots has no vote. If another primary is dead, the rest may be a
      * minority and refuse all clients.
      */
     @Test
@@ -321,7 +321,7 @@ class ScaleTest {
     }
 
     /**
-     * Found by the simulator: another operator had let this pod claim slots. The only sign was a node id that belonged
+     * Another operator had let this pod claim slots. The only sign was a node id that belonged
      * to no known pod.
      */
     @Test

@@ -91,7 +91,7 @@ class SlotGuardsTest extends GuardsFixture {
     }
 
     /**
-     * Found by the simulator: when a move key by key ends, both ends own the slots for a moment. If they are moved back
+     * When a move key by key ends, both ends own the slots for a moment. If they are moved back
      * just then, both ends give them away.
      */
     @Test
@@ -107,7 +107,7 @@ class SlotGuardsTest extends GuardsFixture {
         bothEndsGo();
     }
 
-    /** Found by the simulator: the server had begun to refuse clients after the operator's last look at it. */
+    /** The server had begun to refuse clients after the operator's last look at it. */
     @Test
     void slotsGoToNobodyWhoRefusesItsClients() {
         me.slots = LOW;
@@ -115,7 +115,7 @@ class SlotGuardsTest extends GuardsFixture {
         theOtherEndRefuses(report(peer, "9.1.2"), PEER_NAME + " refuses its clients now");
     }
 
-    /** Found by the simulator: the new owner took a config epoch that the last word of the former one outbid. */
+    /** The new owner took a config epoch that the last word of the former one outbid. */
     @Test
     void slotsGoOnlyToWhoeverHasHeardOfTheirOwnersLatestEpoch() {
         me.slots = LOW;

@@ -60,7 +60,7 @@ class TakeoverTest {
     }
 
     /**
-     * Found by the simulator: a machine was back in touch and told of the primary's end; its other server, which had more data than
+     * A machine was back in touch and told of the primary's end; its other server, which had more data than
      * the one that took over, answered two seconds later.
      */
     @Test
@@ -132,7 +132,7 @@ class TakeoverTest {
         assertThat(takesOver(scene.plan())).isTrue();
     }
 
-    /** Found by the simulator: by old news its pod had none yet, and its replica took over from it. */
+    /** By old news its pod had none yet, and its replica took over from it. */
     @Test
     void aPodWithoutAnAddressMayBeThePrimaryOfWhomNothingIsLeft() {
         Scene scene = Scene.active(1, 1);
@@ -173,7 +173,7 @@ class TakeoverTest {
     }
 
     /**
-     * Found by the simulator: a majority was missing for more than a minute. Afterwards nobody stood for election any more, and
+     * A majority was missing for more than a minute. Afterwards nobody stood for election any more, and
      * the shard stayed without a primary for ever.
      */
     @Test

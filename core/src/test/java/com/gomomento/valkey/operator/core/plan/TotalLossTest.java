@@ -66,7 +66,7 @@ class TotalLossTest {
     }
 
     /**
-     * Found by the simulator: one of two operators chose a member before the other's choice had started. Both members
+     * One of two operators chose a member before the other's choice had started. Both members
      * then claimed the same slots.
      */
     @Test

@@ -40,7 +40,7 @@ class VolumesTest {
         assertThat(plan.status().state()).isEqualTo(ClusterState.ACTIVE);
     }
 
-    /** Found by a production week: the primary could not write its nodes.conf when it forgot the replica, and exited. */
+    /** The primary could not write its nodes.conf when it forgot the replica, and exited. */
     @Test
     void noReplicaIsRemovedWhileAnotherServerCannotWriteToItsDisk() {
         primary.appendOnlyFile = Optional.of(new AppendOnlyFile(1000, 1000, false, false, true, 0));

@@ -321,7 +321,7 @@ class ReconcileLoopTest extends StepFixture {
                 .containsExactly(NOW.plusSeconds(20 + 2));
     }
 
-    /** Found by the simulator: the API server had not answered for ten seconds, and two machines were lost meanwhile. */
+    /** The API server had not answered for ten seconds, and two machines were lost meanwhile. */
     @Test
     void aHandoverThatWasDecidedOnAWhileAgoIsDecidedOnAnew() {
         effort = Duration.ofSeconds(2);
@@ -337,7 +337,7 @@ class ReconcileLoopTest extends StepFixture {
         assertThat(done).containsExactly(SERVICE, SERVICE, urgent);
     }
 
-    /** Found by the simulator: whom it was to copy had died meanwhile, and it had the last copy of another. */
+    /** Whom it was to copy had died meanwhile, and it had the last copy of another. */
     @Test
     void whoWasToFollowAnotherAWhileAgoIsDecidedOnAnew() {
         effort = Duration.ofSeconds(2);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Found by a production week: the zeros that a full disk had left were taken for a torn end, and a minute of writes was cut off. */
+/** The zeros that a full disk had left were taken for a torn end, and a minute of writes was cut off. */
 class HoleTest {
 
     private static final String LATER = command("SET", "later", "value");

@@ -114,7 +114,7 @@ class ReadTest {
         assertDamaged("appendonly.aof.2.incr.aof is wrong at byte " + SET.length());
     }
 
-    /** Found by the simulator: the volume of a replica behind a cut seemed newer than its primary's. */
+    /** The volume of a replica behind a cut seemed newer than its primary's. */
     @Test
     void theEndOfARewriteIsNoWrite() throws IOException {
         disk.withLog(2, SET);

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Pods that were to be deleted and slots that were to be claimed, and what servers say just before. Found by the simulator:
+ * Pods that were to be deleted and slots that were to be claimed, and what servers say just before. For example,
  * a look at all servers takes as long as the slowest of them, and a replica is elected in less.
  */
 class FinalCheckTest {
@@ -197,7 +197,7 @@ class FinalCheckTest {
     }
 
     /**
-     * Found by the simulator: writes to Kubernetes took ten seconds, and meanwhile the primary died that had the data of a
+     * Writes to Kubernetes took ten seconds, and meanwhile the primary died that had the data of a
      * server which had hung.
      */
     @Test
@@ -237,7 +237,7 @@ class FinalCheckTest {
     }
 
     /**
-     * Found by the simulator: writes to Kubernetes came between an operator's look and its claim. Meanwhile another
+     * Writes to Kubernetes came between an operator's look and its claim. Meanwhile another
      * operator had given the slots to another member.
      */
     @Test

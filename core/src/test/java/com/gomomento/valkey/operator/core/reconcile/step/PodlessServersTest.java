@@ -215,7 +215,7 @@ class PodlessServersTest {
         assertThat(asked(peer(true))).hasSize(1);
     }
 
-    /** Found by the simulator: its ValkeyNode had the id of the one that came to its address, and stayed for ever. */
+    /** Its ValkeyNode had the id of the one that came to its address, and stayed for ever. */
     @Test
     void anotherAtItsAddressIsNotTakenForIt() {
         PodView another = StepFixture.pod("cache-00002", PodView.Phase.RUNNING, false, Optional.of("10.0.0.1"));

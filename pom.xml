@@ -346,16 +346,27 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- A Maven that runs on another JDK looks for 25. On 25, the plugin would only warn that it is not thread-safe. -->
+      <id>other-jdk</id>
+      <activation>
+        <jdk>!25</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- A plain "verify" needs only a JDK and some minutes. ./dev also runs the tests that take long or need other programs. -->
       <id>short</id>

@@ -36,8 +36,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Pods that were to be deleted and slots that were to be claimed, and what servers say just before. For example,
- * a look at all servers takes as long as the slowest of them, and a replica is elected in less.
+ * Pods that were to be deleted and slots that were to be claimed, and what servers say just before.
+ * A look at all servers takes as long as the slowest of them, and a replica is elected in less.
  */
 class FinalCheckTest {
 

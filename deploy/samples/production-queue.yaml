@@ -148,7 +148,7 @@ spec:
         - {roleRef: lister}           # It allows SCAN.
         - {roleRef: workers-clock}    # It allows TIME, without which Celery's worker fails.
   storage:
-    size: 4Gi                 # Allow three times the data of a server.
+    size: 4Gi                 # Allow three times maxmemory.
   failover:
     onNodeLoss: Fast
     silenceSeconds: 15        # A shorter network partition or freeze loses no job. A dead Kubernetes node pauses the queue a little longer.

@@ -138,10 +138,10 @@ spec:
         - {roleRef: writer, keys: [{pattern: "orders:*"}]}
         - {roleRef: cluster-client}   # Clients need it to find the pod that has a key.
   storage:
-    size: 4Gi                 # Allow three times the data of a server.
+    size: 4Gi                 # Allow three times maxmemory.
   failover:
     onNodeLoss: Fast
-    silenceSeconds: 15        # Valkey's own election comes first, after about 8 s. With 2, a short freeze would lose writes.
+    silenceSeconds: 15        # Valkey's own election comes first, after about 8 s. Less could lose writes in a short freeze.
   backup:
     store:
       s3:

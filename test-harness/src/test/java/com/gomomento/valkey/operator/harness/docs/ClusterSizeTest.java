@@ -30,7 +30,7 @@ class ClusterSizeTest {
                 .as("room for the data to grow by half")
                 .isGreaterThan(gigabytes * 1_500_000_000L / shards);
         assertThat(volume).isGreaterThanOrEqualTo(3 * maxmemory);
-        assertThat(column(example))
+        assertThat(column(example, "| shards |"))
                 .containsExactly(
                         Integer.toString(shards),
                         gigabytes / shards + " GB",
@@ -40,11 +40,19 @@ class ClusterSizeTest {
                         Integer.toString(pods),
                         pods * memory / GIB + "Gi",
                         pods * volume / GIB + "Gi");
+
+        List<String> room = column(example, "| Kubernetes nodes |");
+        int perNode = Math.ceilDiv(pods, Integer.parseInt(room.getFirst())) + 1;
+        assertThat(room.subList(1, room.size()))
+                .containsExactly(
+                        perNode + " CPUs, " + perNode * memory / GIB + "Gi",
+                        (pods + 3) + " CPUs, " + (pods + 3) * memory / GIB + "Gi",
+                        (pods + shards) + ", with " + (pods + shards) * volume / GIB + "Gi");
     }
 
-    private static List<String> column(int example) {
+    private static List<String> column(int example, String firstRow) {
         return Pages.lines(PAGE).stream()
-                .dropWhile(line -> !line.startsWith("| shards |"))
+                .dropWhile(line -> !line.startsWith(firstRow))
                 .takeWhile(line -> line.startsWith("|"))
                 .map(line -> line.split("\\|", -1)[2 + example].strip())
                 .toList();

@@ -25,6 +25,9 @@ public final class VolumeNotes {
     /** The member for which the volume was made. */
     public static final String MEMBER = PREFIX + "member";
 
+    /** The {@code storageClassName} with which the claim was requested. An admission policy may have given it another one. */
+    public static final String ASKED_CLASS = PREFIX + "asked-class";
+
     /** {@link #FREE} once a server has ended on the volume before it could write, and another word while the next member tries it. */
     public static final String UNWRITTEN = PREFIX + "unwritten";
 
@@ -77,6 +80,14 @@ public final class VolumeNotes {
     /** Returns the annotations of a new volume. */
     public static SortedMap<String, String> ofNew(String clusterUid, ClusterMode mode, NodeName member) {
         return new TreeMap<>(Map.of(CLUSTER, clusterUid, MODE, mode.name(), MEMBER, member.value()));
+    }
+
+    /** Returns the annotations of a new volume that is requested with this storage. */
+    public static SortedMap<String, String> ofNew(
+            String clusterUid, ClusterMode mode, NodeName member, Storage storage) {
+        SortedMap<String, String> notes = ofNew(clusterUid, mode, member);
+        storage.className().ifPresent(name -> notes.put(ASKED_CLASS, name));
+        return notes;
     }
 
     /** Returns the annotations with which a new member takes a volume that no server has written to. */

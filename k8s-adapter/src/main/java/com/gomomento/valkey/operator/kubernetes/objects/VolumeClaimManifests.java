@@ -45,7 +45,7 @@ public final class VolumeClaimManifests {
         OwnedObjects.metadata(claim)
                 .put("ownerReferences", volume.owned() ? List.of(ownerReference(owner)) : List.of());
         Map<String, String> notes =
-                VolumeNotes.ofNew(owner.uid(), member.spec().reach().mode(), member.name());
+                VolumeNotes.ofNew(owner.uid(), member.spec().reach().mode(), member.name(), volume.storage());
         return OwnedObjects.withMarks(claim, Markers.labels(owner.key(), member.shard()), notes);
     }
 

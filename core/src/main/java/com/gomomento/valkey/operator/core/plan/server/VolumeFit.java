@@ -86,8 +86,11 @@ public final class VolumeFit {
     }
 
     private boolean hasOtherClass(Volume volume) {
+        // An admission policy may give each claim another class than it asks for. If only the claim's own class
+        // counted, each new pod would be outdated at once and get a successor, without end.
         return storage.flatMap(Storage::className)
-                .filter(name -> !volume.className().equals(Optional.of(name)))
+                .filter(name -> !volume.className().equals(Optional.of(name))
+                        && !VolumeNotes.text(volume, VolumeNotes.ASKED_CLASS).equals(name))
                 .isPresent();
     }
 

@@ -149,7 +149,8 @@ final class SimVolumePort implements VolumePort {
                         StorageClass.of(volume.storage().className()),
                         volume.storage().bytes(),
                         0,
-                        VolumeNotes.ofNew(owner.uid(), owner.details().reach().mode(), member.name())));
+                        VolumeNotes.ofNew(
+                                owner.uid(), owner.details().reach().mode(), member.name(), volume.storage())));
         if (reply instanceof Reply.Found(Stored made)) {
             mirror.of(Kind.CLAIM).written(made);
             return Optional.empty();

@@ -10,9 +10,9 @@ public enum StorageClass {
     /** A volume can be attached to any Kubernetes node, one at a time, and can be expanded. */
     NETWORK;
 
-    /** Returns the class that a claim with this {@code storageClassName} gets. */
+    /** Returns the class that a claim with this {@code storageClassName} gets. Any unknown name gets {@link #NETWORK}, as from an admission policy. */
     public static StorageClass of(Optional<String> name) {
-        return name.equals(Optional.of(NETWORK.objectName())) ? NETWORK : LOCAL;
+        return name.isEmpty() || name.get().equals(LOCAL.objectName()) ? LOCAL : NETWORK;
     }
 
     /** Returns its {@code metadata.name}. */

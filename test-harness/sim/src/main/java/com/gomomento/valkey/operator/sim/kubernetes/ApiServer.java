@@ -45,6 +45,9 @@ public final class ApiServer {
     /** ValkeyRoles have no watch here. Operators see a change at their next look. */
     final Map<String, Catalog.AccessRole> roles = new TreeMap<>();
 
+    /** The namespace of each Secret that only the clusters of one namespace see. */
+    final Map<String, String> secretNamespaces = new TreeMap<>();
+
     private FailoverPolicy failover = FailoverPolicy.DEFAULT;
 
     private final ReaderImage readerImage = new ReaderImage();
@@ -97,6 +100,11 @@ public final class ApiServer {
     /** Calls {@code listener} for every change, at the moment it happens and without the delay of a watch. */
     public void listen(Consumer<Change> listener) {
         listeners.add(listener);
+    }
+
+    /** Hides the user's Secret with this name from the clusters of all other namespaces. */
+    public void confineSecret(String name, String namespace) {
+        secretNamespaces.put(name, namespace);
     }
 
     /** Creates or replaces a ValkeyRole. */

@@ -35,6 +35,7 @@ public final class Mirror {
     private final Map<Kind, Boolean> synced = new EnumMap<>(Kind.class);
     private final Consumer<ClusterKey> wake;
     private final Dice dice;
+    private final Map<String, String> secretNamespaces;
     private final Map<String, Catalog.AccessRole> addedRoles;
 
     /**
@@ -46,6 +47,7 @@ public final class Mirror {
             ApiServer api, Timeline timeline, Dice dice, ApiWeather weather, Life life, Consumer<ClusterKey> wake) {
         this.wake = wake;
         this.addedRoles = api.roles;
+        this.secretNamespaces = api.secretNamespaces;
         this.dice = dice;
         for (Kind kind : api.kinds()) {
             KindMirror mirror = new KindMirror(this::changed);
@@ -118,6 +120,16 @@ public final class Mirror {
     Catalog catalog() {
         return catalog(
                 of(Kind.CONFIG).all(), of(Kind.IMAGE).all(), of(Kind.SECRET).all(), addedRoles);
+    }
+
+    /** Returns the catalog as the clusters of one namespace see it. */
+    Catalog catalog(String namespace) {
+        Catalog all = catalog();
+        SortedMap<String, Catalog.Secret> secrets = new TreeMap<>(all.secrets());
+        secrets.keySet()
+                .removeIf(
+                        name -> !secretNamespaces.getOrDefault(name, namespace).equals(namespace));
+        return all.withSecrets(secrets);
     }
 
     /** Returns the catalog as the API server has it. */

@@ -267,7 +267,10 @@ public final class SimKubernetesPort implements KubernetesPort {
                 .withSharedServices(sharedServices(cluster, view)));
         return new Present(
                 declaration,
-                Hold.catalog(declaration, mirror.catalog(), cluster.cluster().status()),
+                Hold.catalog(
+                        declaration,
+                        mirror.catalog(key.namespace()),
+                        cluster.cluster().status()),
                 view.withSurroundings(nodes.surroundings()),
                 cluster.cluster().status());
     }

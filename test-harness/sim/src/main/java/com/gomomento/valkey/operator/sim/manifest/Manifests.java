@@ -41,9 +41,28 @@ public final class Manifests {
             ValkeyKind.CLUSTER, List.of("tls", "placement", "autoscaling", "backup", "bootstrap"),
             ValkeyKind.CONFIG, List.of("namespaceSelector"));
 
+    private static final List<String> OF_RESOURCE = List.of("apiVersion", "kind", "metadata", "spec", "status");
+    private static final List<String> OF_SECRET =
+            List.of("apiVersion", "kind", "metadata", "type", "immutable", "data", "stringData");
+    private static final List<String> OF_METADATA = List.of(
+            "name",
+            "namespace",
+            "labels",
+            "annotations",
+            "finalizers",
+            "ownerReferences",
+            "uid",
+            "resourceVersion",
+            "generation",
+            "creationTimestamp",
+            "managedFields");
+
     private final ApiServer api;
     private final Timeline timeline;
     private final Set<String> leftOut = new LinkedHashSet<>();
+
+    /** The namespace of each cluster and each Secret. The models know both only by their names. */
+    private final Map<String, String> namespaces = new HashMap<>();
 
     /** Creates the objects of {@code deploy/catalog.yaml}. */
     public Manifests(ApiServer api, Timeline timeline) {
@@ -66,10 +85,7 @@ public final class Manifests {
 
     private void apply(List<Map<String, Object>> objects) {
         List<Runnable> writes = new ArrayList<>();
-        Map<String, String> namespaces = new HashMap<>();
-        api.list(Kind.CLUSTER)
-                .forEach(cluster ->
-                        namespaces.put(cluster.key().name(), cluster.key().namespace()));
+        Map<String, String> taken = new HashMap<>(namespaces);
         // A cluster without configRef looks for the default ValkeyConfig, which may come later in the text.
         for (Map<String, Object> object : objects.stream()
                 .sorted(Comparator.comparing(Manifests::isCluster))
@@ -79,19 +95,36 @@ public final class Manifests {
             String namespace = metadata.getOrDefault("namespace", "default");
             String title = (object.get("kind") + " " + name).strip();
             try {
-                if (isCluster(object)) {
-                    String taken = namespaces.computeIfAbsent(name, _ -> namespace);
+                if (isCluster(object) || isSecret(object)) {
+                    String first = taken.computeIfAbsent(title, _ -> namespace);
                     Check.that(
-                            taken.equals(namespace),
-                            "the namespace " + taken
-                                    + " has a cluster of this name; in the simulator, each cluster needs a name of its own");
+                            first.equals(namespace),
+                            "the namespace " + first
+                                    + " has one of this name; in the simulator, each cluster and each Secret needs a name of its own");
                 }
                 writes.add(read(object, namespace, name, title));
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(title + ": " + e.getMessage(), e);
             }
         }
+        namespaces.putAll(taken);
         writes.forEach(Runnable::run);
+    }
+
+    private static boolean isSecret(Map<String, Object> object) {
+        return "Secret".equals(object.get("kind"));
+    }
+
+    private static void checkFields(Map<String, Object> object, List<String> allowed) {
+        object.keySet()
+                .forEach(field -> Check.that(
+                        allowed.contains(field), "it has the field '" + field + "', allowed are " + allowed));
+        Map<String, Object> metadata = Yaml.map(object, "metadata");
+        metadata.keySet()
+                .forEach(field -> Check.that(
+                        OF_METADATA.contains(field),
+                        "metadata has the field '" + field + "', allowed are " + OF_METADATA));
+        Check.that(metadata.containsKey("name"), "metadata.name is required");
     }
 
     private static boolean isCluster(Map<String, Object> object) {
@@ -100,9 +133,13 @@ public final class Manifests {
 
     /** Checks an object, and returns what writes it. */
     private Runnable read(Map<String, Object> object, String namespace, String name, String title) {
-        if ("Secret".equals(object.get("kind"))) {
+        if (isSecret(object)) {
+            checkFields(object, OF_SECRET);
             Content secret = new Content.Passwords(secret(object));
-            return () -> write(ObjectKey.catalog(Kind.SECRET, name), secret);
+            return () -> {
+                api.confineSecret(name, namespace);
+                write(ObjectKey.catalog(Kind.SECRET, name), secret);
+            };
         }
         Optional<ValkeyKind> ours = Stream.of(ValkeyKind.values())
                 .filter(kind -> kind.kind().equals(object.get("kind")))
@@ -115,7 +152,7 @@ public final class Manifests {
         Check.that(
                 ValkeyKind.API_VERSION.equals(object.get("apiVersion")),
                 "apiVersion is '" + object.get("apiVersion") + "', allowed is " + ValkeyKind.API_VERSION);
-        Check.that(!name.isEmpty(), "metadata.name is required");
+        checkFields(object, OF_RESOURCE);
         Map<String, Object> spec = Schema.admit(kind, object.getOrDefault("spec", Map.of()));
         List<String> fields = LEFT_OUT.getOrDefault(kind, List.of()).stream()
                 .filter(spec::containsKey)
@@ -130,6 +167,11 @@ public final class Manifests {
         Runnable write = switch (kind) {
             case CLUSTER -> {
                 ClusterDeclaration cluster = usable(ResourceDecoder.cluster(resource));
+                api.get(ObjectKey.cluster(cluster.key()))
+                        .ifPresent(before -> Check.that(
+                                before.cluster().spec().reach().mode()
+                                        == cluster.reach().mode(),
+                                "spec.mode cannot be changed after the cluster was created; create a new cluster"));
                 yield () -> writeCluster(cluster, annotations);
             }
             case CONFIG -> writer(Kind.CONFIG, name, new Content.Config(usable(ResourceDecoder.config(resource))));
@@ -189,13 +231,24 @@ public final class Manifests {
     /** The operator reads the values of a Secret as a character for each byte. */
     private static Catalog.Secret secret(Map<String, Object> object) {
         SortedMap<String, String> data = new TreeMap<>();
-        Yaml.texts(object, "data")
-                .forEach((key, text) ->
-                        data.put(key, new String(Base64.getMimeDecoder().decode(text), StandardCharsets.ISO_8859_1)));
-        Yaml.texts(object, "stringData")
-                .forEach((key, text) ->
-                        data.put(key, new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)));
+        for (String field : List.of("data", "stringData")) {
+            Yaml.map(object, field).forEach((key, value) -> {
+                Check.that(value instanceof String, field + "." + key + " is no text; put it in quotes");
+                byte[] bytes = field.equals("data")
+                        ? decode(key, value.toString())
+                        : value.toString().getBytes(StandardCharsets.UTF_8);
+                data.put(key, new String(bytes, StandardCharsets.ISO_8859_1));
+            });
+        }
         return new Catalog.Secret(data);
+    }
+
+    private static byte[] decode(String key, String base64) {
+        try {
+            return Base64.getDecoder().decode(base64.replaceAll("\\R", ""));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("data." + key + " is not in base64; put plain text under stringData", e);
+        }
     }
 
     private static <T> T usable(Decoded<T> decoded) {

@@ -27,11 +27,17 @@ final class Yaml {
     static List<Map<String, Object>> objects(String text) {
         List<Map<String, Object>> objects = new ArrayList<>();
         try {
-            new org.yaml.snakeyaml.Yaml(new TimesAsText()).loadAll(text).forEach(document -> add(document, objects));
+            parser().loadAll(text).forEach(document -> add(document, objects));
         } catch (YAMLException e) {
             throw new IllegalArgumentException("the manifest is no YAML: " + e.getMessage(), e);
         }
         return objects;
+    }
+
+    private static org.yaml.snakeyaml.Yaml parser() {
+        LoaderOptions options = new LoaderOptions();
+        options.setAllowDuplicateKeys(false);
+        return new org.yaml.snakeyaml.Yaml(new TimesAsText(options));
     }
 
     private static void add(Object document, List<Map<String, Object>> objects) {
@@ -41,7 +47,7 @@ final class Yaml {
         Map<String, Object> object = map(document);
         Check.that(
                 object.get("kind") instanceof String,
-                "the manifest has a document without a kind; each must be a Kubernetes object");
+                "the manifest has a document without a kind; each must be a Kubernetes object, and a file is given as a Path");
         if (object.get("items") instanceof List<?> items) {
             items.forEach(item -> add(item, objects));
         } else {
@@ -78,8 +84,8 @@ final class Yaml {
 
     /** JSON has no times, so Kubernetes gets them as they were written. */
     private static final class TimesAsText extends SafeConstructor {
-        TimesAsText() {
-            super(new LoaderOptions());
+        TimesAsText(LoaderOptions options) {
+            super(options);
             yamlConstructors.put(Tag.TIMESTAMP, new ConstructYamlStr());
         }
     }

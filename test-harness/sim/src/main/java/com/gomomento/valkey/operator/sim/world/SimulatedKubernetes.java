@@ -3,12 +3,14 @@ package com.gomomento.valkey.operator.sim.world;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.sim.check.Goal;
 import com.gomomento.valkey.operator.sim.check.Violation;
 import com.gomomento.valkey.operator.sim.check.WorkingPassword;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
+import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Machines;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.manifest.Manifests;
@@ -41,6 +43,11 @@ public final class SimulatedKubernetes {
 
     private static final int NODES = 3;
     private static final Duration LOOK_EVERY = Duration.ofMillis(20);
+    private static final Duration LOOK_WHILE_CALM = Duration.ofMillis(250);
+
+    /** By then the operator has reacted to what it could not have seen when the wait began. */
+    private static final Duration CALM = Duration.ofSeconds(15);
+
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final int LINES_OF_A_FAILURE = 30;
 
@@ -97,25 +104,45 @@ public final class SimulatedKubernetes {
 
     /**
      * Lets time pass until the cluster has this state for its present spec. For {@code ACTIVE}, its pods and servers must really match
-     * the spec, so a status from before the last fault does not count.
+     * the spec, and stay so for 15 s. So a status from before the last fault or change does not count.
      *
      * @throws AssertionError if that takes more than ten virtual minutes
      */
     public void awaitState(String cluster, ClusterState state) {
         Instant deadline = now().plus(PATIENCE);
-        for (Optional<String> gap = gap(cluster, state); gap.isPresent(); gap = gap(cluster, state)) {
-            if (now().isAfter(deadline)) {
+        Duration calm = state == ClusterState.ACTIVE ? CALM : Duration.ZERO;
+        Instant since = now();
+        while (true) {
+            Optional<String> gap = gap(cluster, state);
+            if (gap.isEmpty() && !now().isBefore(since.plus(calm))) {
+                return;
+            }
+            if (gap.isPresent() && now().isAfter(deadline)) {
                 throw new AssertionError(report("the cluster " + cluster + " is not " + state.word() + " after "
                         + PATIENCE.toMinutes() + " minutes: " + gap.get()));
             }
-            pass(LOOK_EVERY);
+            pass(gap.isEmpty() ? LOOK_WHILE_CALM : LOOK_EVERY);
+            if (gap.isPresent()) {
+                since = now();
+            }
         }
+    }
+
+    /** A volume that has been out of sight is read once it is back. Only then does the status tell whether writes were lost. */
+    private Optional<String> unreadVolume(String cluster) {
+        if (endOfPartition.isPresent()) {
+            return Optional.empty();
+        }
+        return world.api().list(Kind.CLAIM).stream()
+                .filter(claim -> claim.claim().cluster().equals(cluster) && Volumes.awaitsReading(claim.claim()))
+                .findFirst()
+                .map(claim -> "the volume " + claim.key().name() + " has not been read");
     }
 
     private Optional<String> gap(String cluster, ClusterState state) {
         Stored stored = stored(cluster);
         if (state == ClusterState.ACTIVE) {
-            return new Goal(world.truth()).gapOfMembers(stored);
+            return new Goal(world.truth()).gapOfMembers(stored).or(() -> unreadVolume(cluster));
         }
         Optional<ClusterStatus> status = stored.cluster()
                 .status()
@@ -210,8 +237,20 @@ public final class SimulatedKubernetes {
         return clients(cluster).acknowledged();
     }
 
-    /** Returns how many acknowledged writes the cluster has lost. While a shard has no primary, all of its writes count as lost. */
+    /**
+     * Returns how many acknowledged writes the cluster has lost.
+     *
+     * @throws IllegalStateException while a shard has no primary, because its replica may yet bring its writes back
+     */
     public long lostWrites(String cluster) {
+        List<SlotSet> owned = world.roster().existing(stored(cluster).uid()).stream()
+                .filter(world.truth()::podStays)
+                .map(process -> process.server().ownSlots())
+                .toList();
+        if (!SlotSet.union(owned).equals(SlotSet.ALL)) {
+            throw new IllegalStateException("a shard of the cluster " + cluster
+                    + " has no primary, so it is not known what is lost; call awaitState first");
+        }
         return clients(cluster).lost(stored(cluster).uid());
     }
 
@@ -266,7 +305,8 @@ public final class SimulatedKubernetes {
     }
 
     private String report(String failure) {
-        List<String> trace = trace();
+        List<String> trace =
+                trace().stream().filter(line -> !line.contains(" tick {")).toList();
         return failure + "\nThe trace of the seed " + world.scenario().seed() + " ends with:\n"
                 + String.join("\n", trace.subList(Math.max(0, trace.size() - LINES_OF_A_FAILURE), trace.size()));
     }

@@ -132,6 +132,15 @@ final class Volumes {
         return cuts.keepsAway() ? Optional.of("a Kubernetes node is away") : VolumeGoal.firstGap(world.truth());
     }
 
+    /** True if an operator doubts a claim, and has neither cleared it nor kept it for the user. */
+    static boolean awaitsReading(VolumeClaim claim) {
+        return doubt(claim).contains(" doubt=")
+                && !doubt(claim).contains(" clean-end=")
+                && !VolumeNotes.Standing.SKIPPED
+                        .name()
+                        .equals(claim.annotations().get(VolumeNotes.STANDING));
+    }
+
     private static String doubt(VolumeClaim claim) {
         return Stream.of("doubt", "clean-end")
                 .map(note -> " " + note + "=" + claim.annotations().getOrDefault("valkey.gomomento.com/" + note, ""))

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.gomomento.valkey.operator.sim.check.Invariant;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
+import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ class SimulatedKubernetesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {STANDALONE, SHARDED})
+    @ValueSource(strings = {STANDALONE, SHARDED + ", storage: {size: 1Gi}"})
     void aPrimaryBehindAPartitionIsReplacedWhileThePartitionLasts(String spec) {
         SimulatedKubernetes kubernetes = running(1, spec);
         String node = kubernetes.nodeOf(kubernetes.primary("shop", 0));
@@ -84,9 +85,10 @@ class SimulatedKubernetesTest {
         assertThat(kubernetes.lostWrites("shop"))
                 .as("writes that only the old primary took")
                 .isPositive();
-        kubernetes.endPartition();
         kubernetes.pass(Duration.ofMinutes(1));
+        kubernetes.endPartition();
         kubernetes.awaitState("shop", ACTIVE);
+        assertThat(kubernetes.status("shop").loss()).as("DataLost").isPresent();
     }
 
     @Test
@@ -122,6 +124,63 @@ class SimulatedKubernetesTest {
         kubernetes.awaitState("shop", ACTIVE);
 
         assertThat(kubernetes.status("shop").version()).contains("8.1.1");
+    }
+
+    /** The simulator gives such claims its own class, as an admission policy may. Each pod would seem outdated, and be replaced without end. */
+    @Test
+    void anyStorageClassWorksAndAnotherOneReplacesEachPodOnce() {
+        SimulatedKubernetes kubernetes = running(1, SHARDED + ", storage: {size: 1Gi, storageClassName: gp3}");
+
+        kubernetes.apply(shop(SHARDED + ", storage: {size: 1Gi, storageClassName: io2}"));
+        kubernetes.awaitState("shop", ACTIVE);
+
+        assertThat(kubernetes.trace())
+                .filteredOn(line -> line.contains("CREATE POD"))
+                .hasSize(12);
+        assertThat(kubernetes.lostWrites("shop")).isZero();
+    }
+
+    @Test
+    void aSecretCountsOnlyInItsNamespace() {
+        SimulatedKubernetes kubernetes = new SimulatedKubernetes();
+        String secret =
+                "{apiVersion: v1, kind: Secret, metadata: {name: %s, namespace: %s}, data: {password: c2VjcmV0}}";
+        kubernetes.apply(secret.formatted("theirs", "other"));
+        kubernetes.apply(shop("password: {secretRef: {name: theirs}}"));
+        kubernetes.awaitState("shop", INVALID);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> kubernetes.apply(secret.formatted("theirs", "default")))
+                .withMessageContaining("a name of its own");
+
+        kubernetes.apply(secret.formatted("ours", "default"));
+        kubernetes.apply(shop("password: {secretRef: {name: ours}}"));
+
+        kubernetes.awaitState("shop", ACTIVE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        metadata: {name: a, namspace: web}                  | metadata has the field 'namspace'
+        metadata: {name: a}, stringdata: {password: b}      | Secret a: it has the field 'stringdata'
+        metadata: {name: a}, stringData: {password: 12345}  | stringData.password is no text
+        metadata: {name: a}, data: {password: plain text}   | data.password is not in base64
+        """)
+    void aWrongSecretIsRefused(String fields, String sentence) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new SimulatedKubernetes().apply("{apiVersion: v1, kind: Secret, " + fields + "}"))
+                .withMessageContaining(sentence);
+    }
+
+    @Test
+    void whatCannotBeAnsweredOrDoneIsRefused() {
+        SimulatedKubernetes kubernetes = running(1, SHARDED);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> kubernetes.apply(shop(STANDALONE)))
+                .withMessageContaining("spec.mode cannot be changed");
+
+        kubernetes.killPrimary("shop", 0);
+
+        assertThatThrownBy(() -> kubernetes.lostWrites("shop")).hasMessageContaining("call awaitState first");
     }
 
     @Test
@@ -168,6 +227,7 @@ class SimulatedKubernetesTest {
         storage: {}                   | spec.storage.size is required
         tls: {secretName: shop}       | spec.tls has the field 'secretName'
         acl: [{username: a, pass: b}] | spec.acl[0] has the field 'pass'
+        shards: 1, shards: 2          | duplicate key shards
         shards: [                     | the manifest is no YAML
         """)
     void aWrongManifestIsRefusedAsAWhole(String spec, String sentence) {
@@ -217,12 +277,14 @@ class SimulatedKubernetesTest {
         SimulatedKubernetes kubernetes = new SimulatedKubernetes();
         String yaml = Files.readString(Path.of("../../deploy/samples", file));
         kubernetes.apply(yaml);
+        ObjectKey key = kubernetes.world().truth().clusters().getFirst().key();
+        String cluster = key.name();
+        String secret =
+                "{apiVersion: v1, kind: Secret, metadata: {name: %s, namespace: %s}, stringData: {password: secret}}";
         Pattern.compile("passwordSecretRefs:\\s*(?:- |\\[\\{)name: ([\\w-]+)")
                 .matcher(yaml)
                 .results()
-                .forEach(secret -> kubernetes.apply("{apiVersion: v1, kind: Secret, metadata: {name: " + secret.group(1)
-                        + "}, stringData: {password: secret}}"));
-        String cluster = kubernetes.world().truth().clusters().getFirst().key().name();
+                .forEach(name -> kubernetes.apply(secret.formatted(name.group(1), key.namespace())));
         kubernetes.awaitState(cluster, ACTIVE);
         kubernetes.pass(A_WHILE);
 

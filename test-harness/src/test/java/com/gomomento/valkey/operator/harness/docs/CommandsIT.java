@@ -55,11 +55,11 @@ class CommandsIT {
             entry("./dev test soak --seed 6681 --days 2", OWN_INSTANCE),
             entry("./dev test soak --list", OWN_INSTANCE),
             entry(
-                    "./dev maven -q -pl core test -Dtest='PlanTranscript*,ApiTest,DecisionTableTest'"
+                    "./mvnw -q -pl core test -Dtest='PlanTranscript*,ApiTest,DecisionTableTest'"
                             + " -Dtest.jvm.args=-Dtranscripts.write=true",
                     WRITES),
             entry(
-                    "./dev maven -q -pl test-harness -am test -Dtest=WeekTest -Dsurefire.failIfNoSpecifiedTests=false"
+                    "./mvnw -q -pl test-harness -am test -Dtest=WeekTest -Dsurefire.failIfNoSpecifiedTests=false"
                             + " -Dtest.jvm.args=-Dtranscripts.write=true",
                     WRITES),
             entry("./dev sim --seeds 2000 --from 1", "./dev test all runs as many"),

@@ -21,12 +21,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What an issuer writes and no cluster can use is refused with its cause. {@link IssuersIT} has what works. */
+@Tag("needs-programs")
 class IssuersTest {
     private final IssuerShapes shapes;
     private final String root;

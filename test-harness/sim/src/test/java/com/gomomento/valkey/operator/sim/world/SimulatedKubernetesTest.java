@@ -38,6 +38,11 @@ class SimulatedKubernetesTest {
         return object("ValkeyCluster", "shop", spec);
     }
 
+    private static String secret(String name, String namespace) {
+        return "{apiVersion: v1, kind: Secret, metadata: {name: " + name + ", namespace: " + namespace
+                + "}, data: {password: c2VjcmV0}}";
+    }
+
     private static SimulatedKubernetes running(long seed, String spec) {
         SimulatedKubernetes kubernetes = new SimulatedKubernetes(seed);
         kubernetes.apply(shop(spec));
@@ -143,16 +148,14 @@ class SimulatedKubernetesTest {
     @Test
     void aSecretCountsOnlyInItsNamespace() {
         SimulatedKubernetes kubernetes = new SimulatedKubernetes();
-        String secret =
-                "{apiVersion: v1, kind: Secret, metadata: {name: %s, namespace: %s}, data: {password: c2VjcmV0}}";
-        kubernetes.apply(secret.formatted("theirs", "other"));
+        kubernetes.apply(secret("theirs", "other"));
         kubernetes.apply(shop("password: {secretRef: {name: theirs}}"));
         kubernetes.awaitState("shop", INVALID);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> kubernetes.apply(secret.formatted("theirs", "default")))
+                .isThrownBy(() -> kubernetes.apply(secret("theirs", "default")))
                 .withMessageContaining("a name of its own");
 
-        kubernetes.apply(secret.formatted("ours", "default"));
+        kubernetes.apply(secret("ours", "default"));
         kubernetes.apply(shop("password: {secretRef: {name: ours}}"));
 
         kubernetes.awaitState("shop", ACTIVE);
@@ -279,12 +282,10 @@ class SimulatedKubernetesTest {
         kubernetes.apply(yaml);
         ObjectKey key = kubernetes.world().truth().clusters().getFirst().key();
         String cluster = key.name();
-        String secret =
-                "{apiVersion: v1, kind: Secret, metadata: {name: %s, namespace: %s}, stringData: {password: secret}}";
         Pattern.compile("passwordSecretRefs:\\s*(?:- |\\[\\{)name: ([\\w-]+)")
                 .matcher(yaml)
                 .results()
-                .forEach(name -> kubernetes.apply(secret.formatted(name.group(1), key.namespace())));
+                .forEach(name -> kubernetes.apply(secret(name.group(1), key.namespace())));
         kubernetes.awaitState(cluster, ACTIVE);
         kubernetes.pass(A_WHILE);
 

@@ -139,9 +139,9 @@ class WatchesIT {
     void revokedRightsAreNoticedAndComeBack() throws Exception {
         gateway.refuse(line -> line.contains("/pods"));
         gateway.cutWatches();
+        // A cut in the middle of an event is another trouble, until the watch is asked for again.
         TestCluster.eventually(
-                "the trouble is seen", () -> health("Pod").trouble().isPresent());
-        assertThat(health("Pod").trouble()).contains("the gateway forbids it");
+                "the refusal is seen", () -> health("Pod").trouble().equals(Optional.of("the gateway forbids it")));
         assertThat(health("Pod").ended()).isFalse();
         TestCluster cluster = bed.cluster(port, "meanwhile");
 

@@ -75,6 +75,8 @@ class SpecInForceIT {
             scenario.deleteSecret("reader");
             scenario.secret("shop-tls", Map.of("tls.crt", "rubbish"));
             Set<String> pods = shop.podNames();
+            // The server of a pod that is only deleted can outlive the operator's start, and then still serves.
+            shop.pods().forEach(scenario.faults()::kill);
             shop.pods().forEach(scenario.faults()::deleteAtOnce);
             claims.awaitGone(pods);
         } finally {

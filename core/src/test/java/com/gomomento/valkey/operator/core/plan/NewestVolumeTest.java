@@ -134,6 +134,18 @@ class NewestVolumeTest {
         assertThat(superseded()).containsExactly(volumeOf(replica));
     }
 
+    /** The watch may not have shown yet that the primary's pod is deleted, too. That primary hands over to the replica before both end. */
+    @Test
+    void aReplicaThatStillHasTimeToEndIsNotSuperseded() {
+        replica.terminating = true;
+        replica.answers = false;
+        replica.deadline = scene.now.plusSeconds(30);
+        assertThat(superseded()).isEmpty();
+
+        replica.deadline = scene.now;
+        assertThat(superseded()).containsExactly(volumeOf(replica));
+    }
+
     private List<String> superseded() {
         return VolumeScene.only(VolumeAction.Mark.class, world.step()).stream()
                 .filter(mark -> mark.annotations().containsValue(VolumeNotes.Standing.SUPERSEDED.name()))

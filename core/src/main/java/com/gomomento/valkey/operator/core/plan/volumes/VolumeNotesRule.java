@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
@@ -103,7 +104,8 @@ public final class VolumeNotesRule implements Rule.Repair {
         if (user.isEmpty()
                 && !SkippedVolumes.isNoted(volume)
                 && isOutranked(volume, situation)
-                && !mayBeElected(volume, situation)) {
+                && !mayBeElected(volume, situation)
+                && !isShuttingDown(volume, situation)) {
             notes.put(VolumeNotes.STANDING, Standing.SUPERSEDED.name());
         }
         return notes;
@@ -119,6 +121,21 @@ public final class VolumeNotesRule implements Rule.Repair {
                 && VolumeNotes.position(volume)
                         .map(Position::id)
                         .flatMap(situation::lost)
+                        .isPresent();
+    }
+
+    /** True if the pod of a replica's volume is being deleted, and its server still has time to end. */
+    private static boolean isShuttingDown(Volume volume, Situation situation) {
+        // Somebody may have deleted the primary's pod, too, and the watch has not shown that yet. The primary then
+        // hands
+        // over to this replica, which takes writes until it ends. If its volume counted as superseded, the shard would
+        // start from the old primary's volume without those writes.
+        return !ServerEnds.hasLed(volume, situation)
+                && ServerEnds.lastMember(volume, situation)
+                        .flatMap(Member::pod)
+                        .filter(pod -> pod.ready() && !pod.finished())
+                        .flatMap(PodView::deadline)
+                        .filter(situation.now()::isBefore)
                         .isPresent();
     }
 

@@ -100,8 +100,8 @@ final class OneObjectUsers {
     }
 
     /** Returns the spec with which a cluster is created, or created again from Git. */
-    DataSpec addTo(DataSpec data, Scenario.ClusterPlan plan) {
-        return data.with(asked.getOrDefault(plan.key(), data.own()));
+    DataSpec addTo(DataSpec data, ClusterKey cluster) {
+        return data.with(asked.getOrDefault(cluster, data.own()));
     }
 
     private void uninstallChart(ClusterKey cluster) {

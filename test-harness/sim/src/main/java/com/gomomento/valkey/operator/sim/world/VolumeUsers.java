@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.world;
 
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
@@ -216,7 +217,11 @@ final class VolumeUsers {
             Runnable creation = () -> {
                 if (!done[0] && world.api().get(cluster.key()).isEmpty()) {
                     world.trace().tell("user", "asks again for " + cluster.key() + " with " + shards + " shards");
-                    world.api().create(cluster.key(), new Content.Cluster(spec, 1, Optional.empty(), Optional.empty()));
+                    ClusterKey key = new ClusterKey(
+                            cluster.key().namespace(), cluster.key().name());
+                    Content.Spec latest = spec.with(world.owners().addTo(spec.data(), key));
+                    world.api()
+                            .create(cluster.key(), new Content.Cluster(latest, 1, Optional.empty(), Optional.empty()));
                 }
                 done[0] = true;
             };

@@ -222,6 +222,10 @@ final class World {
         return volumes;
     }
 
+    OneObjectUsers owners() {
+        return owners;
+    }
+
     List<Clients> clients() {
         return clients;
     }
@@ -320,7 +324,7 @@ final class World {
                                 owners.addTo(
                                         backups.map(present -> present.users().dataFor(plan))
                                                 .orElse(plan.data()),
-                                        plan)),
+                                        plan.key())),
                         1,
                         Optional.empty(),
                         Optional.empty()));

@@ -136,8 +136,9 @@ public final class Course {
         world.trace().tell("world", "all faults end");
         faults.heal();
         long healed = world.timeline().nowMillis();
-        if (world.scenario().has(Happening.Kind.TAINT_MACHINES)) {
-            // To a pod, a Kubernetes node that loses its taint is one that joins.
+        if (world.scenario().has(Happening.Kind.TAINT_MACHINES)
+                || world.scenario().has(Happening.Kind.SHUT_DOWN_MACHINE)) {
+            // To a pod, a Kubernetes node that loses its taint is one that joins. A shutdown is a taint, too.
             lastJoinMillis = healed;
         }
         long converged = settle(healed);

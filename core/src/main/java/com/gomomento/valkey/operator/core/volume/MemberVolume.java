@@ -10,7 +10,7 @@ public sealed interface MemberVolume {
 
     /**
      * A new volume. It is created after the ValkeyNode and before the pod, unless that pod exists. It has the name {@link Volume#nameOf},
-     * the labels of the member's shard, and the annotations {@link VolumeNotes#ofNew}.
+     * the labels of the member's shard, and the annotations that {@link VolumeNotes#ofNew} returns for its storage.
      *
      * @param owned true if Kubernetes is to delete it with the cluster
      * @param unwritten the claim of an earlier try, which may be used in place of a new one. It first gets the annotations

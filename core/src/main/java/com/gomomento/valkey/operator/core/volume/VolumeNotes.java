@@ -77,7 +77,7 @@ public final class VolumeNotes {
         SKIPPED
     }
 
-    /** Returns the annotations of a new volume. */
+    /** Returns the annotations of a new volume, without {@link #ASKED_CLASS}. A port should use the method that takes the storage. */
     public static SortedMap<String, String> ofNew(String clusterUid, ClusterMode mode, NodeName member) {
         return new TreeMap<>(Map.of(CLUSTER, clusterUid, MODE, mode.name(), MEMBER, member.value()));
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.model.ClusterState;
-import com.gomomento.valkey.operator.core.plan.note.PingPeriod;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import java.util.List;
 import java.util.Optional;
@@ -52,8 +51,7 @@ class DirectiveFaultsTest {
 
     @Test
     void theReplicationTimeoutIsComparedWithThePingPeriodThatServersHave() {
-        assertThat(running("", "repl-timeout", "1").plan().status().message())
-                .contains("repl-ping-replica-period, " + PingPeriod.DEFAULT_SECONDS + ",");
+        assertThat(running("", "repl-timeout", "1").plan().status().message()).contains("repl-ping-replica-period, 1,");
         assertThat(running("", "repl-timeout", "10").plan().status().state()).isEqualTo(ClusterState.UPDATING);
     }
 

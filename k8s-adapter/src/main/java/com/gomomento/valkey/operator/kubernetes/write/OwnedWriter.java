@@ -119,20 +119,18 @@ public final class OwnedWriter {
     /** Changes only the given fields, and only if the object still has the UID in {@code metadata}. */
     ActionResult merge(
             ResourceKind kind, ObjectName name, String subresource, Map<String, Object> metadata, Map<String, ?> rest) {
-        return sendMerge(kind, name, subresource, withMetadata(rest, metadata), false);
+        Map<String, Object> body = withMetadata(rest, metadata);
+        Optional<String> before = knownVersion(kind, name);
+        return written(kind, name, body, before, api.merge(kind.path(name) + subresource + MANAGER, body));
     }
 
     /** Like {@link #merge}, but the result is {@code AlreadyDone} if the object is gone or has another version than {@code metadata}. */
     ActionResult mergeUnlessOvertaken(
             ResourceKind kind, ObjectName name, String subresource, Map<String, Object> metadata, Map<String, ?> rest) {
-        return sendMerge(kind, name, subresource, withMetadata(rest, metadata), true);
-    }
-
-    private ActionResult sendMerge(
-            ResourceKind kind, ObjectName name, String subresource, Map<String, Object> body, boolean mayBeOvertaken) {
+        Map<String, Object> body = withMetadata(rest, metadata);
         Optional<String> before = knownVersion(kind, name);
         Answer answer = api.merge(kind.path(name) + subresource + MANAGER, body);
-        if (!mayBeOvertaken || !(answer.conflict() || answer.notFound())) {
+        if (!answer.conflict() && !answer.notFound()) {
             return written(kind, name, body, before, answer);
         }
         // After AlreadyDone, callers rely on the mirror to show the object as it is.

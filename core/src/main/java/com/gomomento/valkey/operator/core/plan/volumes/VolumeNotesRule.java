@@ -104,18 +104,21 @@ public final class VolumeNotesRule implements Rule.Repair {
         if (user.isEmpty()
                 && !SkippedVolumes.isNoted(volume)
                 && isOutranked(volume, situation)
-                && !mayBeElected(volume, situation)
-                && !isShuttingDown(volume, situation)) {
+                && !mayBePromoted(volume, situation)) {
             notes.put(VolumeNotes.STANDING, Standing.SUPERSEDED.name());
         }
         return notes;
     }
 
-    /**
-     * True if the volume's server may have outlived its pod, and may still be promoted. Either most primaries are out of sight and may vote
-     * for it, or its own primary is about to end.
-     */
-    private static boolean mayBeElected(Volume volume, Situation situation) {
+    /** True if the volume's server may have outlived its pod, and may still become the primary. */
+    private static boolean mayBePromoted(Volume volume, Situation situation) {
+        if (isReplicaWithinGracePeriod(volume, situation)) {
+            // Somebody may have deleted the primary's pod, too, and the watch has not shown that yet.
+            // The primary then hands over to this replica, which takes writes until it ends. If its volume counted as
+            // superseded, the shard would start from the old primary's volume without those writes.
+            return true;
+        }
+        // Either most primaries are out of sight and may vote for it, or its own primary is about to end.
         return (!situation.hasQuorum()
                         || owner(volume, situation).filter(Member::outlivesPod).isPresent())
                 && VolumeNotes.position(volume)
@@ -124,12 +127,7 @@ public final class VolumeNotesRule implements Rule.Repair {
                         .isPresent();
     }
 
-    /** True if the pod of a replica's volume is being deleted, and its server still has time to end. */
-    private static boolean isShuttingDown(Volume volume, Situation situation) {
-        // Somebody may have deleted the primary's pod, too, and the watch has not shown that yet. The primary then
-        // hands
-        // over to this replica, which takes writes until it ends. If its volume counted as superseded, the shard would
-        // start from the old primary's volume without those writes.
+    private static boolean isReplicaWithinGracePeriod(Volume volume, Situation situation) {
         return !ServerEnds.hasLed(volume, situation)
                 && ServerEnds.lastMember(volume, situation)
                         .flatMap(Member::pod)

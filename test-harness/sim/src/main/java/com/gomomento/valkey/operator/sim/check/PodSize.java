@@ -33,10 +33,6 @@ final class PodSize {
             return Optional.of("pod " + pod.key().name() + " has " + inForce + " and asks for " + asked
                     + ", but should have " + own);
         }
-        if (!spec.server().resources().limitsMemory()
-                && !spec.server().directives().containsKey("maxmemory")) {
-            return Optional.empty();
-        }
         long maxmemory = truth.owned(Kind.POD, pod.owner().orElseThrow()).stream()
                 .filter(mate -> mate.pod().shard().equals(pod.pod().shard()))
                 .mapToLong(mate -> room(own(mate, spec, truth).memoryBytes(), spec))
@@ -63,7 +59,7 @@ final class PodSize {
     private static long room(long memoryBytes, ClusterSpec spec) {
         Resources resources = spec.server().resources();
         if (!spec.server().directives().containsKey("maxmemory")) {
-            return memoryBytes / 100 * resources.dataPercent();
+            return resources.limitsMemory() ? memoryBytes / 100 * resources.dataPercent() : 0;
         }
         return resources.limitsMemory() && memoryBytes >= resources.memoryBytes()
                 ? ServerConfig.maxmemory(spec)

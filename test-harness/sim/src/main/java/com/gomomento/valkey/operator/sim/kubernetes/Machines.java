@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.sim.Timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -260,9 +261,14 @@ public final class Machines {
     /** Keeps new pods off all Kubernetes nodes, and returns what ends that. */
     public Runnable taintAll() {
         List<Runnable> ends = up.stream()
-                .map(machine -> api.nodes.taint(machine, Nodes.OF_START, this))
+                .map(machine -> api.nodes.close(machine, Nodes.OF_START, this, timeline))
                 .toList();
         return () -> ends.forEach(Runnable::run);
+    }
+
+    /** Returns when a Kubernetes node was last opened to pods again, except after a drain. */
+    public OptionalLong reopenedMillis() {
+        return api.nodes.reopenedMillis;
     }
 
     /** Begins a graceful shutdown of a Kubernetes node, and returns what starts it again. */
@@ -271,7 +277,7 @@ public final class Machines {
         on(machine)
                 .forEach(container ->
                         timeline.after(delays.between(20, 900), () -> killContainer(container, "Terminated", 0)));
-        Runnable untaint = api.nodes.taint(machine, Machine.Taint.SHUTDOWN, this);
+        Runnable untaint = api.nodes.close(machine, Machine.Taint.SHUTDOWN, this, timeline);
         shuttingDown.add(machine);
         return () -> {
             shuttingDown.remove(machine);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,6 +34,8 @@ final class Nodes {
 
     /** The Nodes whose kubelets Kubernetes misses. Only operators in a world with volumes see these. */
     final Set<String> unreachable = new TreeSet<>();
+
+    OptionalLong reopenedMillis = OptionalLong.empty();
 
     /** For each Kubernetes node that is being drained, what removes its taint. */
     private final Map<String, Runnable> drains = new TreeMap<>();
@@ -63,8 +66,24 @@ final class Nodes {
         return taints.getOrDefault(name, List.of());
     }
 
+    /** Closes a Kubernetes node to new pods with a taint, and returns what opens it again. */
+    Runnable close(String machine, Machine.Taint taint, Machines machines, Timeline timeline) {
+        Runnable untaint = taint(machine, taint, machines);
+        return () -> {
+            boolean wasClosed = !isOpen(machine);
+            untaint.run();
+            if (wasClosed && isOpen(machine)) {
+                reopenedMillis = OptionalLong.of(timeline.nowMillis());
+            }
+        };
+    }
+
+    private boolean isOpen(String machine) {
+        return taints.getOrDefault(machine, List.of()).isEmpty();
+    }
+
     /** Adds a taint, and returns what removes it. */
-    Runnable taint(String machine, Machine.Taint taint, Machines machines) {
+    private Runnable taint(String machine, Machine.Taint taint, Machines machines) {
         names = shown ? names : machines::up;
         List<Machine.Taint> present = taints.computeIfAbsent(machine, _ -> new ArrayList<>());
         present.add(taint);
@@ -86,7 +105,7 @@ final class Nodes {
 
     /** True if the scheduler may put the pod on this machine. */
     boolean admits(String machine, Stored pod) {
-        return taints.getOrDefault(machine, List.of()).isEmpty()
+        return isOpen(machine)
                 && !List.of(pod.pod()
                                 .annotations()
                                 .getOrDefault(Markers.AVOIDS, "")

@@ -15,7 +15,6 @@ import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
-import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
@@ -224,11 +223,11 @@ public final class SimKubernetesPort implements KubernetesPort {
         String uid = cluster.uid();
         SortedMap<NodeName, NodeRecord> records = new TreeMap<>();
         for (Stored node : mirror.ownedBy(Kind.NODE, uid)) {
-            records.put(new NodeName(node.key().name()), record(node));
+            records.put(new NodeName(node.key().name()), MemberViews.record(node));
         }
         SortedMap<NodeName, PodView> pods = new TreeMap<>();
         for (Stored pod : mirror.ownedBy(Kind.POD, uid)) {
-            pods.put(new NodeName(pod.key().name()), pod(pod));
+            pods.put(new NodeName(pod.key().name()), MemberViews.pod(pod, admission));
         }
         Optional<Credentials> credentials =
                 own(ObjectKey.credentials(key), uid).flatMap(SimKubernetesPort::credentials);
@@ -336,46 +335,6 @@ public final class SimKubernetesPort implements KubernetesPort {
         return new PodView.Limits(
                 Quantity.parse(cpu).orElseThrow().movePointRight(3).longValueExact(),
                 Quantity.parse(memory).orElseThrow().longValueExact());
-    }
-
-    private static NodeRecord record(Stored stored) {
-        Content.Node node = stored.node();
-        return new NodeRecord(
-                new NodeName(stored.key().name()),
-                stored.uid(),
-                stored.terminating(),
-                node.shard(),
-                node.ordinal(),
-                node.replaces(),
-                node.status());
-    }
-
-    private PodView pod(Stored stored) {
-        Content.Pod pod = stored.pod();
-        Content.PodState state = pod.state();
-        return PodView.builder(
-                        new NodeName(stored.key().name()),
-                        stored.uid(),
-                        Long.toString(stored.version()),
-                        pod.shard(),
-                        state.phase(),
-                        stored.createdAt())
-                .ready(state.ready())
-                .deadline(stored.deadline())
-                .machine(state.machine())
-                .ip(state.ip())
-                .template(Optional.of(pod.template()))
-                .image(pod.image())
-                .trouble(state.trouble())
-                .exit(state.exit())
-                .labels(pod.labels())
-                .annotations(pod.annotations())
-                .sizing(state.inForce().map(limits -> new PodView.Sizing(pod.limits(), limits, state.delay())))
-                .details(PodDetails.NONE
-                        .withLimits(pod.limits())
-                        .withAsCreated(admission.isAsCreated(stored))
-                        .withVolume(pod.claim()))
-                .build();
     }
 
     private Optional<Content> own(ObjectKey key, String uid) {

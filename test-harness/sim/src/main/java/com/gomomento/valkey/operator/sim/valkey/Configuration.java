@@ -56,9 +56,6 @@ final class Configuration {
     /** Directives that a server reads only when it starts. */
     private static final Set<String> IMMUTABLE = Set.of("tcp-backlog", "databases");
 
-    /** More than any server here ever holds. */
-    private static final long NO_LIMIT = 1L << 30;
-
     private SortedMap<String, String> values;
     private long maxmemory;
     private boolean evicts;
@@ -78,7 +75,7 @@ final class Configuration {
     private void read() {
         maxmemory = Optional.ofNullable(values.get(MAXMEMORY))
                 .flatMap(MemorySize::parseBytes)
-                .orElse(NO_LIMIT);
+                .orElse(0L);
         evicts = values.getOrDefault(POLICY, "").startsWith("allkeys-");
     }
 

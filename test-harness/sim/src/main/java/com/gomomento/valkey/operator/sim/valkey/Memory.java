@@ -18,6 +18,9 @@ import java.util.function.BooleanSupplier;
  */
 final class Memory {
 
+    /** More than any server here ever holds. */
+    private static final long NO_LIMIT = 1L << 30;
+
     /** What a server without a CPU limit gets from its Kubernetes node. */
     private static final long UNLIMITED_CPU_MILLIS = 1_000;
 
@@ -78,12 +81,16 @@ final class Memory {
         return new NodeReport.MemoryUse(bytes + keyBytes, server.maxmemory(), settled() + SHARED_BYTES);
     }
 
+    private static long room(ServerProcess server) {
+        return server.maxmemory() == 0 ? NO_LIMIT : server.maxmemory();
+    }
+
     /** Returns what clients send. A replica hears only from its primary, which does not count. */
     NodeReport.Load load() {
         if (!busy()) {
             return new NodeReport.Load(changes, 0, 0);
         }
-        long most = Math.min(workload.bytes() / SlotSet.COUNT * slots, server.maxmemory());
+        long most = Math.min(workload.bytes() / SlotSet.COUNT * slots, room(server));
         long filling = bytes < most ? most / FILLED_IN_ROUNDS * 1000 / ValkeyNetwork.ROUND_MILLIS : 0;
         return new NodeReport.Load(
                 changes,
@@ -116,7 +123,7 @@ final class Memory {
         }
         owned = server.ownSlots();
         long share = workload.bytes() / SlotSet.COUNT * slots;
-        long most = server.maxmemory();
+        long most = room(server);
         long grown = Math.min(share, bytes + Math.min(share, most) / FILLED_IN_ROUNDS);
         bytes = server.evicts() ? Math.min(grown, most) : Math.min(grown, Math.max(bytes, most));
     }
@@ -127,7 +134,7 @@ final class Memory {
             if (server.table().find(taker.id()).isPresent()) {
                 Memory theirs = taker.memory();
                 long taken = bytesPerSlot * taker.ownSlots().and(moved).size();
-                theirs.bytes = Math.max(theirs.bytes, Math.min(theirs.bytes + taken, taker.maxmemory()));
+                theirs.bytes = Math.max(theirs.bytes, Math.min(theirs.bytes + taken, room(taker)));
             }
         }
     }

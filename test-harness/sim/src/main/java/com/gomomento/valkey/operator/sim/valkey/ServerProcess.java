@@ -91,7 +91,7 @@ public abstract sealed class ServerProcess permits AdministeredServer {
         return configuration.values();
     }
 
-    /** Returns how many bytes the server uses for data at most. */
+    /** Returns how many bytes the server uses for data at most, or 0 if it has no limit. */
     long maxmemory() {
         return configuration.maxmemory();
     }

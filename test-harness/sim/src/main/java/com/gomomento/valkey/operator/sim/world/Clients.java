@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -68,22 +69,29 @@ final class Clients {
         return acknowledged;
     }
 
-    /** Returns how many acknowledged writes are newer than what the owner of their slot has, or had when the key was next written. */
-    long lost(String clusterUid) {
+    /**
+     * Returns how many acknowledged writes are newer than what the owner of their slot has, or had when the key was next written. Returns empty
+     * while a slot has no owner.
+     */
+    OptionalLong lost(String clusterUid) {
         List<Server> servers = world.roster().existing(clusterUid).stream()
                 .filter(world.truth()::podStays)
                 .map(Roster.Instance::server)
                 .toList();
+        if (!SlotSet.union(servers.stream().map(Server::ownSlots).toList()).equals(SlotSet.ALL)) {
+            return OptionalLong.empty();
+        }
         long lost = lostAndOverwritten;
         for (Map.Entry<Long, NavigableSet<Long>> key : written.entrySet()) {
             long served = servers.stream()
                     .filter(server -> server.ownSlots().contains((int) (key.getKey() >>> 32)))
                     .max(Comparator.comparingLong(Server::configEpoch))
-                    .map(owner -> owner.keys().getOrDefault(key.getKey(), 0L))
-                    .orElse(0L);
+                    .orElseThrow()
+                    .keys()
+                    .getOrDefault(key.getKey(), 0L);
             lost += key.getValue().tailSet(served, false).size();
         }
-        return lost;
+        return OptionalLong.of(lost);
     }
 
     private void writeOne() {

@@ -136,11 +136,6 @@ public final class Course {
         world.trace().tell("world", "all faults end");
         faults.heal();
         long healed = world.timeline().nowMillis();
-        if (world.scenario().has(Happening.Kind.TAINT_MACHINES)
-                || world.scenario().has(Happening.Kind.SHUT_DOWN_MACHINE)) {
-            // To a pod, a Kubernetes node that loses its taint is one that joins. A shutdown is a taint, too.
-            lastJoinMillis = healed;
-        }
         long converged = settle(healed);
         world.trace().tell("world", "all is as wished");
         stayQuiet();
@@ -197,8 +192,10 @@ public final class Course {
         List<String> toBeMoved = podsThatFailedToMove();
         long since = world.timeline().nowMillis();
         pass(QUIET_MILLIS);
-        boolean mayMove = lastJoinMillis > since - HEARTBEAT_MILLIS
-                || !podsThatFailedToMove().containsAll(toBeMoved);
+        // To a pod, a Kubernetes node that loses its taint is one that joins.
+        long joined = Math.max(lastJoinMillis, world.machines().reopenedMillis().orElse(lastJoinMillis));
+        boolean mayMove =
+                joined > since - HEARTBEAT_MILLIS || !podsThatFailedToMove().containsAll(toBeMoved);
         if (world.effectiveWrites() != writes && mayMove) {
             // Pods move apart when a Kubernetes node has replaced a dead one, and when the pause after a failed try is
             // over.

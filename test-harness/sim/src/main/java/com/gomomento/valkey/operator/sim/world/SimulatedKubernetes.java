@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.sim.world;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterState;
-import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.sim.check.Goal;
 import com.gomomento.valkey.operator.sim.check.Violation;
@@ -243,15 +242,10 @@ public final class SimulatedKubernetes {
      * @throws IllegalStateException while a shard has no primary, because its replica may yet bring its writes back
      */
     public long lostWrites(String cluster) {
-        List<SlotSet> owned = world.roster().existing(stored(cluster).uid()).stream()
-                .filter(world.truth()::podStays)
-                .map(process -> process.server().ownSlots())
-                .toList();
-        if (!SlotSet.union(owned).equals(SlotSet.ALL)) {
-            throw new IllegalStateException("a shard of the cluster " + cluster
-                    + " has no primary, so it is not known what is lost; call awaitState first");
-        }
-        return clients(cluster).lost(stored(cluster).uid());
+        return clients(cluster)
+                .lost(stored(cluster).uid())
+                .orElseThrow(() -> new IllegalStateException("a shard of the cluster " + cluster
+                        + " has no primary, so it is not known what is lost; call awaitState first"));
     }
 
     /** Returns all that has happened, line by line, with the operator's log. */

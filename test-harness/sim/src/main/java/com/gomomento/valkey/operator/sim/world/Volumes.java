@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.world;
 
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
@@ -134,16 +135,18 @@ final class Volumes {
 
     /** True if an operator doubts a claim, and has neither cleared it nor kept it for the user. */
     static boolean awaitsReading(VolumeClaim claim) {
-        return doubt(claim).contains(" doubt=")
-                && !doubt(claim).contains(" clean-end=")
-                && !VolumeNotes.Standing.SKIPPED
-                        .name()
-                        .equals(claim.annotations().get(VolumeNotes.STANDING));
+        return !note(claim, "doubt").isEmpty()
+                && note(claim, "clean-end").isEmpty()
+                && !note(claim, "standing").equals(VolumeNotes.Standing.SKIPPED.name());
+    }
+
+    private static String note(VolumeClaim claim, String name) {
+        return claim.annotations().getOrDefault(Markers.PREFIX + name, "");
     }
 
     private static String doubt(VolumeClaim claim) {
         return Stream.of("doubt", "clean-end")
-                .map(note -> " " + note + "=" + claim.annotations().getOrDefault("valkey.gomomento.com/" + note, ""))
+                .map(name -> " " + name + "=" + note(claim, name))
                 .filter(words -> !words.endsWith("="))
                 .collect(Collectors.joining());
     }

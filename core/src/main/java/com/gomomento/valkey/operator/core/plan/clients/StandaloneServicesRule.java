@@ -52,7 +52,8 @@ public final class StandaloneServicesRule implements Rule.Repair {
                     .ifPresent(options -> ClientObjectWrites.ensure(
                             name, new ClientObject.Service(name, options, ports, ""), situation, draft));
         }
-        Stream<Member> readable = situation.members().values().stream().filter(member -> isReadable(member, situation));
+        Stream<Member> readable = situation.members().values().stream()
+                .filter(member -> isReadable(member, situation) && !hasReadableSuccessor(member, situation));
         ClientObjectWrites.ensure(
                 ServiceName.REPLICAS,
                 ClientObjectWrites.slice(ServiceName.REPLICAS, ClientObject.Service.CLIENT_PORT, readable),
@@ -75,6 +76,17 @@ public final class StandaloneServicesRule implements Rule.Repair {
         // Some platforms take charge of a load balancer only at its creation. But a cluster that has clients does not
         // wait for that.
         return !known || situation.hasBeenActive() ? Optional.of(ServiceOptions.INSIDE) : Optional.empty();
+    }
+
+    /**
+     * A replica leaves with the write that adds its successor. kube-proxy would hold a second write back for a second, and then the promotion
+     * that follows in a rolling update for another one.
+     */
+    private static boolean hasReadableSuccessor(Member member, Situation situation) {
+        return situation.shardOf(member).seats().stream()
+                .filter(seat -> seat.replaced().stream().anyMatch(member::is))
+                .flatMap(seat -> seat.keeper().stream())
+                .anyMatch(successor -> successor.inSync() && isReadable(successor, situation));
     }
 
     private static boolean isReadable(Member member, Situation situation) {

@@ -8,13 +8,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.sim.check.Invariant;
+import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +110,28 @@ class SimulatedKubernetesTest {
 
         assertThat(kubernetes.status("shop").nodes()).hasSize(8);
         assertThat(kubernetes.lostWrites("shop")).isZero();
+    }
+
+    /** kube-proxy applies one change a second, so a second write would hold back the promotion that follows. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aSuccessorTakesThePlaceOfAReplicaInTheServiceWithOneWrite(long seed) {
+        SimulatedKubernetes kubernetes = new SimulatedKubernetes(seed);
+        kubernetes.apply(shop("mode: Standalone, configRef: ours, replicasPerShard: 1")
+                + object("ValkeyConfig", "ours", "imageRef: valkey-8.1"));
+        kubernetes.awaitState("shop", ACTIVE);
+        List<Integer> replicas = new ArrayList<>();
+        kubernetes.world().api().listen(change -> {
+            if (change.object().content() instanceof Content.ForClients(ClientObject.EndpointSlice slice, var _)
+                    && slice.service() == ServiceName.REPLICAS) {
+                replicas.add(slice.pods().size());
+            }
+        });
+
+        kubernetes.apply(object("ValkeyConfig", "ours", "imageRef: valkey-9.1"));
+        kubernetes.awaitState("shop", ACTIVE);
+
+        assertThat(replicas).as("the number of endpoints after each write").startsWith(1);
     }
 
     @Test

@@ -141,7 +141,7 @@ spec:
     size: 4Gi                 # Allow three times maxmemory.
   failover:
     onNodeLoss: Fast
-    silenceSeconds: 15        # Valkey's own election comes first, after about 8 s. Less could lose writes in a short freeze.
+    silenceSeconds: 15        # Valkey's own election comes first, after about 7 s. Less could lose writes in a short freeze.
   backup:
     store:
       s3:

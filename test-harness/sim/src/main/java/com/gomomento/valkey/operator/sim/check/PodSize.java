@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Checks that pods have the CPU and memory of the spec or what others gave them, and no longer what they had for a copy. Each server's
- * {@code maxmemory} must be that of the smallest pod in its shard.
+ * {@code maxmemory} must be that of the smallest pod in its shard, or 0 if none has a limit.
  */
 final class PodSize {
 
@@ -36,8 +36,9 @@ final class PodSize {
         long maxmemory = truth.owned(Kind.POD, pod.owner().orElseThrow()).stream()
                 .filter(mate -> mate.pod().shard().equals(pod.pod().shard()))
                 .mapToLong(mate -> room(own(mate, spec, truth).memoryBytes(), spec))
+                .filter(bytes -> bytes > 0)
                 .min()
-                .orElseThrow();
+                .orElse(0);
         return truth.roster()
                 .inPod(pod.uid())
                 .map(process -> process.server().report().memory().maxBytes())
@@ -59,7 +60,7 @@ final class PodSize {
     private static long room(long memoryBytes, ClusterSpec spec) {
         Resources resources = spec.server().resources();
         if (!spec.server().directives().containsKey("maxmemory")) {
-            return resources.limitsMemory() ? memoryBytes / 100 * resources.dataPercent() : 0;
+            return memoryBytes / 100 * resources.dataPercent();
         }
         return resources.limitsMemory() && memoryBytes >= resources.memoryBytes()
                 ? ServerConfig.maxmemory(spec)

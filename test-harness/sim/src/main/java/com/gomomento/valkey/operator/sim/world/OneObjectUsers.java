@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.PodIds;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.check.Secrecy;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
@@ -108,14 +109,21 @@ final class OneObjectUsers {
         boolean arrived = world.api()
                 .get(ObjectKey.cluster(cluster))
                 .flatMap(stored -> stored.cluster().status())
-                .flatMap(status -> status.details().fill())
-                .filter(fill -> !fill.isUnfinished())
+                .filter(OneObjectUsers::hasItsData)
                 .isPresent();
         if (arrived) {
             edit(cluster, "uninstalls the old chart of", own -> own.with(OwnFields.Chart.GONE));
         } else {
             world.timeline().after(2_000, () -> uninstallChart(cluster));
         }
+    }
+
+    /** A cluster that is created again on its volumes does not use its bootstrap. */
+    private static boolean hasItsData(ClusterStatus status) {
+        return status.details()
+                .fill()
+                .map(fill -> !fill.isUnfinished())
+                .orElseGet(() -> status.condition("StartedFromVolume").isPresent());
     }
 
     private void change(ClusterKey cluster, Dice dice) {

@@ -190,6 +190,14 @@ class UnusedVolumesTest {
                 .isEmpty();
 
         taker.appendOnlyFile = Optional.of(VolumeScene.WRITTEN);
+        PodDetails withVolume = taker.details;
+        taker.details = PodDetails.NONE;
+        scene.node(1, 1).appendOnlyFile = Optional.of(VolumeScene.REWRITING);
+        assertThat(deletedVolumes(world.step()))
+                .as("the taker has no volume yet")
+                .isEmpty();
+
+        taker.details = withVolume;
         Plans.open(primary, new OpenSlot(1, true, taker.id));
         assertThat(deletedVolumes(world.step())).as("slots move").isEmpty();
 
@@ -197,6 +205,52 @@ class UnusedVolumesTest {
         assertThat(only(VolumeAction.Delete.class, world.step()))
                 .hasSize(2)
                 .allSatisfy(delete -> assertThat(delete.witnesses()).containsExactly(primary.name, taker.name));
+    }
+
+    @Test
+    void aVolumeWithKeysAndWithoutSlotsIsKeptIfSlotsComeBackEmpty() {
+        SceneNode target = loseAllButTheVolumesOfATarget();
+
+        Plan plan = world.stepAfter(60);
+
+        assertThat(plan.status().loss().orElseThrow()).startsWith("all pods were lost with their data");
+        assertThat(world.volumes.values())
+                .filteredOn(volume -> VolumeNotes.standing(volume) == VolumeNotes.Standing.SKIPPED)
+                .containsExactly(world.volume(target));
+        assertThat(advice(world.step())).contains("the skipped volume " + volumeOf(target));
+    }
+
+    @Test
+    void aVolumeWithKeysAndWithoutSlotsIsNotKeptIfOtherVolumesHaveAllSlots() {
+        SceneNode target = killAllDuringAMove();
+
+        assertThat(VolumeScene.starts(world.stepAfter(60))).hasSize(2);
+        assertThat(VolumeNotes.standing(world.volume(target))).isNotEqualTo(VolumeNotes.Standing.SKIPPED);
+    }
+
+    private SceneNode loseAllButTheVolumesOfATarget() {
+        SceneNode target = killAllDuringAMove();
+        scene.nodes.stream().filter(node -> node.shard != target.shard).forEach(node -> {
+            world.volumes.remove(volumeOf(node));
+            world.readers.remove(volumeOf(node));
+        });
+        scene.nodes.clear();
+        scene.withFreshNodes();
+        return target;
+    }
+
+    /** Returns the primary of a new shard. It has got its first keys and no slot yet, and its replica has got nothing. */
+    private SceneNode killAllDuringAMove() {
+        SceneNode target = scene.node(2, 0);
+        primary.slots = primary.slots.plus(target.slots);
+        target.slots = SlotSet.EMPTY;
+        scene.nodes.forEach(node -> {
+            SceneNode lead = node.follows.orElse(node);
+            world.note(node, lead.equals(node) ? Role.PRIMARY : Role.REPLICA, lead.epoch, lead.slots);
+        });
+        world.kill(scene.nodes);
+        world.read(scene.node(2, 1), Reading.State.BLANK);
+        return target;
     }
 
     @Test

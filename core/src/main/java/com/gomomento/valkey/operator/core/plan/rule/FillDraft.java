@@ -15,7 +15,7 @@ public final class FillDraft {
     private Optional<Fill> next = Optional.empty();
     private Optional<RestoreRequest> request = Optional.empty();
 
-    /** ClaimRule notes that it is about to assign slots whose data is gone. FillRule, ClusterNoteRule and BackupHealth read it. */
+    /** ClaimRule notes that it is about to assign slots whose data is gone. RetireVolumesRule, FillRule, ClusterNoteRule and BackupHealth read it. */
     public void lose(SlotSet slots) {
         lost = lost.plus(slots);
     }

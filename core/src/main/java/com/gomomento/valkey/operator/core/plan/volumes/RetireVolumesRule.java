@@ -15,6 +15,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.UnwrittenVolumes;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import com.gomomento.valkey.operator.core.volume.Position;
+import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
  *
  * <p>Action: delete it. The newest such volume of a shard stays until a replica has the shard's data on its disk again. If its server has
  * run out of sight, the volume stays until it has been read. If it then has writes that the cluster lacks, skip it and report them.
+ * When slots come back empty, skip each unused volume that may have keys.
  *
  * <p>Evidence: the shard's primary serves, has a higher epoch, and has its data on its disk. If the shard has no slots, other shards serve
  * them all. A volume that the user has skipped is never deleted. One of the {@link UnwrittenVolumes} stays for the next try.
@@ -63,12 +65,25 @@ public final class RetireVolumesRule implements Rule.Repair {
                 draft.advise(
                         "the skipped volume " + volume.name()
                                 + " may have data that the cluster lacks; delete that PersistentVolumeClaim when you no longer need it");
+            } else if (!draft.fill().lost().isEmpty() && mayHaveKeys(volume, situation)) {
+                // It may have the last copies of keys whose slots come back empty. Its own slots don't rule that out,
+                // because the target of a move has the keys before it owns their slots.
+                SkippedVolumes.note(volume, draft);
             } else {
                 unused.computeIfAbsent(volume.shard(), _ -> new ArrayList<>()).add(volume);
             }
         }
         unused.forEach((id, ofShard) ->
                 retire(situation.shards().getOrDefault(id, Shard.empty(id)), ofShard, situation, draft));
+    }
+
+    /** True if a server has run on a volume, and no reading has found it blank. */
+    private static boolean mayHaveKeys(Volume volume, Situation situation) {
+        return CandidateVolume.of(volume, situation)
+                .reading()
+                .map(files -> files.state() != Reading.State.BLANK)
+                .orElse(VolumeNotes.has(volume, VolumeNotes.POSITION)
+                        && !VolumeNotes.has(volume, VolumeNotesRule.BLANK));
     }
 
     /** A replaced server that outlives its pod still takes over if its successor fails, and then its volume gets the newest writes. */
@@ -176,7 +191,7 @@ public final class RetireVolumesRule implements Rule.Repair {
         if (shard.owner().isEmpty()) {
             boolean drained = situation.cluster().servedSlots().equals(SlotSet.ALL)
                     && !situation.slotsMove()
-                    && witnesses.stream().allMatch(owner -> !owner.hasVolume() || owner.isOnDisk());
+                    && witnesses.stream().allMatch(owner -> isOnDisk(owner, volume, situation));
             return drained ? Optional.empty() : Optional.of("other shards serve all slots");
         }
         Member owner = shard.owner().get();
@@ -189,16 +204,25 @@ public final class RetireVolumesRule implements Rule.Repair {
         if (!VolumeNotesRule.isOutranked(volume, situation) || !ViewAgreement.slotsAgreed(owner, situation)) {
             return Optional.of(owner.name() + " is known to have newer data than volume " + volume.name());
         }
+        return isOnDisk(owner, volume, situation)
+                ? Optional.empty()
+                : Optional.of(owner.name() + " has written its append-only file");
+    }
 
-        // The primary may have the data only in memory, because its append-only file is not complete yet. If this
-        // volume were deleted and the power failed before that file is written, the shard could have no complete
-        // volume.
-        boolean onDisk = owner.isOnDisk()
-                || (!owner.hasVolume()
-                        && (!VolumeNotesRule.hadData(volume)
-                                || situation.spec().storage().isEmpty()
-                                || shard.live().stream()
-                                        .anyMatch(member -> member.inSyncWith(owner) && member.isOnDisk())));
-        return onDisk ? Optional.empty() : Optional.of(owner.name() + " has written its append-only file");
+    /**
+     * True if a primary's data no longer needs an unused volume to outlast a power cut. The primary may have that data only in memory,
+     * because its append-only file is not complete, or because it has no volume yet.
+     */
+    private static boolean isOnDisk(Member owner, Volume unused, Situation situation) {
+        if (owner.isOnDisk()) {
+            return true;
+        }
+        if (owner.hasVolume()) {
+            return false;
+        }
+        return !VolumeNotesRule.hadData(unused)
+                || situation.spec().storage().isEmpty()
+                || situation.shardOf(owner).live().stream()
+                        .anyMatch(member -> member.inSyncWith(owner) && member.isOnDisk());
     }
 }

@@ -304,8 +304,12 @@ public final class NoSilentLoss extends Invariant {
         if (truth().tier() == Tier.ONE && fate.keptByOperator && !fate.skippedByUser && !fate.looksLost()) {
             Map<Long, Write> lost = new TreeMap<>(owed);
             lost.putAll(of(lostBeforeRestore, fate.cluster));
+            // A slot move may have copied keys of a lost shard to any volume, and no reading tells.
+            boolean shardIsLost = lost.values().stream()
+                    .anyMatch(write -> write.server().disk().isEmpty() && !isOfOrdinaryCrash(write));
             check(
-                    !onDisk(disk, lost).isEmpty()
+                    shardIsLost
+                            || !onDisk(disk, lost).isEmpty()
                             || lost.values().stream()
                                     .anyMatch(write -> write.server().disk().equals(Optional.of(disk))),
                     "an operator keeps volume " + fate.claim + ", although the cluster has all its writes");

@@ -101,6 +101,17 @@ class UnusedVolumesTest {
     }
 
     @Test
+    void noVolumeIsDeletedWhileSlotsOfAnotherShardAreNotServed() {
+        dropReplicas();
+        assertThat(deletedVolumes(world.step())).contains(volumeOf(replica));
+
+        SceneNode other = scene.node(2, 0);
+        other.slots = other.slots.minus(SlotSet.of(SlotSet.COUNT - 1));
+
+        assertThat(deletedVolumes(world.step())).isEmpty();
+    }
+
+    @Test
     void aVolumeWithAHigherEpochThanThePrimarysIsLeftToTheUser() {
         dropReplicas();
         world.note(replica, Role.PRIMARY, 9, primary.slots);

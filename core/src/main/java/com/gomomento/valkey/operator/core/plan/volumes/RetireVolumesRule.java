@@ -30,7 +30,7 @@ import java.util.TreeMap;
  *
  * <p>Action: delete it. The newest such volume of a shard stays until a replica has the shard's data on its disk again. If its server has
  * run out of sight, the volume stays until it has been read. If it then has writes that the cluster lacks, skip it and report them.
- * When slots come back empty, skip each unused volume that may have keys.
+ * It also stays while slots are not served. If they come back empty, skip each unused volume that may have keys.
  *
  * <p>Evidence: the shard's primary serves, has a higher epoch, and has its data on its disk. If the shard has no slots, other shards serve
  * them all. A volume that the user has skipped is never deleted. One of the {@link UnwrittenVolumes} stays for the next try.
@@ -193,6 +193,11 @@ public final class RetireVolumesRule implements Rule.Repair {
                     && !situation.slotsMove()
                     && witnesses.stream().allMatch(owner -> isOnDisk(owner, volume, situation));
             return drained ? Optional.empty() : Optional.of("other shards serve all slots");
+        }
+        if (!situation.cluster().servedSlots().equals(SlotSet.ALL)
+                && situation.members().values().stream().noneMatch(situation::blocked)) {
+            // Those slots may yet come back empty. But a pod that can't start may need the storage of this volume.
+            return Optional.of("all slots are served");
         }
         Member owner = shard.owner().get();
         if (owner.outlivesPod() && situation.cluster().volumes().user(volume).isPresent()) {

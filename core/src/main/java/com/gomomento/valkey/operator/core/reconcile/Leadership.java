@@ -138,8 +138,11 @@ public final class Leadership {
     }
 
     private Optional<Lease> take() {
+        boolean leadLives = standsBy;
         Optional<Lease> after = note(claim());
         if (holds()) {
+            // A living lead acts until its next renewal. Wait for that, or the two undo each other's writes.
+            standsBy = leadLives;
             // The former lead may have been the only other operator.
             findOthers();
         }

@@ -199,6 +199,19 @@ class LeadershipTest {
     }
 
     @Test
+    void anOperatorThatTakesTheLeaseFromALivingLeadWaitsUntilThatHasNoticed() {
+        Operator first = new Operator("first");
+        Operator second = new Operator("second");
+        pass(10);
+        first.cannotReachAServer();
+        for (int seconds = 0; seconds < 20; seconds++) {
+            pass(1);
+            assertThat(first.leads() && second.leads()).as("both lead").isFalse();
+        }
+        assertThat(second.leads()).isTrue();
+    }
+
+    @Test
     void anOperatorWhoseWatchesHaveNotListedTakesNoLease() {
         new Operator("starting").ready = false;
         pass(30);

@@ -142,7 +142,9 @@ record Phases(
                 || isBeingAdopted(key)
                 || PortNeeds.unmet(cluster, kubernetes, valkey).isPresent()) {
             forget(key);
-            return new Outcome(Ledger.EMPTY, STANDBY_POLL, read instanceof KubernetesPort.Gone);
+            // The lead may be dead. A cluster that is forgotten would get no step when this operator leads.
+            boolean done = read instanceof KubernetesPort.Gone && !hasUntoldOrphans(key);
+            return new Outcome(Ledger.EMPTY, STANDBY_POLL, done);
         }
         Instant now = clock.instant();
         ClusterStep step =
@@ -169,6 +171,13 @@ record Phases(
 
     boolean isBeingAdopted(ClusterKey key) {
         return kubernetes.adoption().flatMap(port -> port.observe(key)).isPresent();
+    }
+
+    private boolean hasUntoldOrphans(ClusterKey key) {
+        return kubernetes
+                .backups()
+                .filter(port -> BackupStep.hasUntoldOrphans(port, key))
+                .isPresent();
     }
 
     private void forget(ClusterKey key) {

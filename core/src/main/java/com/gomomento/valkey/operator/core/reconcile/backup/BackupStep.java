@@ -64,6 +64,11 @@ public final class BackupStep {
         }
     }
 
+    /** True if {@link #withoutCluster} has a status to write. */
+    public static boolean hasUntoldOrphans(BackupPort port, ClusterKey key) {
+        return !BackupPlanner.withoutCluster(port.orphans(key)).isEmpty();
+    }
+
     /** True if an action needs confirmed inputs. A stale cache could miss a data loss or a longer retention, or stop a newer attempt's mover. */
     private static boolean needsFreshInputs(BackupAction action) {
         return switch (action) {

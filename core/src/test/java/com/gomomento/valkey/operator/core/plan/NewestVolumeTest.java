@@ -146,6 +146,19 @@ class NewestVolumeTest {
         assertThat(superseded()).containsExactly(volumeOf(replica));
     }
 
+    /** The pod of its successor may be deleted, too. That server then hands the role back as it ends. */
+    @Test
+    void aPrimaryThatHasHandedOverAndStillHasTimeToEndIsNotSuperseded() {
+        replica.succeeds(primary, scene.nextEpoch());
+        primary.terminating = true;
+        primary.answers = false;
+        primary.deadline = scene.now.plusSeconds(30);
+        assertThat(superseded()).isEmpty();
+
+        primary.deadline = scene.now;
+        assertThat(superseded()).containsExactly(volumeOf(primary));
+    }
+
     private List<String> superseded() {
         return VolumeScene.only(VolumeAction.Mark.class, world.step()).stream()
                 .filter(mark -> mark.annotations().containsValue(VolumeNotes.Standing.SUPERSEDED.name()))

@@ -112,10 +112,10 @@ public final class VolumeNotesRule implements Rule.Repair {
 
     /** True if the volume's server may have outlived its pod, and may still become the primary. */
     private static boolean mayBePromoted(Volume volume, Situation situation) {
-        if (isReplicaWithinGracePeriod(volume, situation)) {
-            // Somebody may have deleted the primary's pod, too, and the watch has not shown that yet.
-            // The primary then hands over to this replica, which takes writes until it ends. If its volume counted as
-            // superseded, the shard would start from the old primary's volume without those writes.
+        if (isWithinGracePeriod(volume, situation)) {
+            // Somebody may have deleted the primary's pod, too, and the watch has not shown that yet. The primary then
+            // hands over to this server, even if it has just taken over from it. This server takes writes until it
+            // ends. If its volume counted as superseded, the shard would start from the other volume without them.
             return true;
         }
         // Either most primaries are out of sight and may vote for it, or its own primary is about to end.
@@ -127,14 +127,13 @@ public final class VolumeNotesRule implements Rule.Repair {
                         .isPresent();
     }
 
-    private static boolean isReplicaWithinGracePeriod(Volume volume, Situation situation) {
-        return !ServerEnds.hasLed(volume, situation)
-                && ServerEnds.lastMember(volume, situation)
-                        .flatMap(Member::pod)
-                        .filter(pod -> pod.ready() && !pod.finished())
-                        .flatMap(PodView::deadline)
-                        .filter(situation.now()::isBefore)
-                        .isPresent();
+    private static boolean isWithinGracePeriod(Volume volume, Situation situation) {
+        return ServerEnds.lastMember(volume, situation)
+                .flatMap(Member::pod)
+                .filter(pod -> pod.ready() && !pod.finished())
+                .flatMap(PodView::deadline)
+                .filter(situation.now()::isBefore)
+                .isPresent();
     }
 
     private static void describe(

@@ -30,7 +30,7 @@ import java.util.TreeMap;
  *
  * <p>Action: delete it. The newest such volume of a shard stays until a replica has the shard's data on its disk again. If its server has
  * run out of sight, the volume stays until it has been read. If it then has writes that the cluster lacks, skip it and report them.
- * It also stays while slots are not served. If they come back empty, skip each unused volume that may have keys.
+ * It also stays while slots are not served. If they come back empty, skip each unused volume that may have their keys.
  *
  * <p>Evidence: the shard's primary serves, has a higher epoch, and has its data on its disk. If the shard has no slots, other shards serve
  * them all. A volume that the user has skipped is never deleted. One of the {@link UnwrittenVolumes} stays for the next try.
@@ -65,9 +65,8 @@ public final class RetireVolumesRule implements Rule.Repair {
                 draft.advise(
                         "the skipped volume " + volume.name()
                                 + " may have data that the cluster lacks; delete that PersistentVolumeClaim when you no longer need it");
-            } else if (!draft.fill().lost().isEmpty() && mayHaveKeys(volume, situation)) {
-                // It may have the last copies of keys whose slots come back empty. Its own slots don't rule that out,
-                // because the target of a move has the keys before it owns their slots.
+            } else if (mayHaveKeysOf(draft.fill().lost(), volume, situation)) {
+                // It may have the last copies of keys whose slots come back empty.
                 SkippedVolumes.note(volume, draft);
             } else {
                 unused.computeIfAbsent(volume.shard(), _ -> new ArrayList<>()).add(volume);
@@ -75,6 +74,14 @@ public final class RetireVolumesRule implements Rule.Repair {
         }
         unused.forEach((id, ofShard) ->
                 retire(situation.shards().getOrDefault(id, Shard.empty(id)), ofShard, situation, draft));
+    }
+
+    /** A volume's own slots don't rule other keys out, because the target of a move has the keys before it owns their slots. */
+    private static boolean mayHaveKeysOf(SlotSet slots, Volume volume, Situation situation) {
+        return !slots.isEmpty()
+                && mayHaveKeys(volume, situation)
+                && (CandidateVolume.of(volume, situation).slots().intersects(slots)
+                        || NotedMoves.mayHaveReached(volume.shard(), slots, situation));
     }
 
     /** True if a server has run on a volume, and no reading has found it blank. */

@@ -261,7 +261,8 @@ test_node_faults() {
     check "kubectl still works" dev $A kubectl get nodes
     check "and started again" dev $A node node3 start
     check "the node is Ready again" dev $A kubectl wait --for=condition=Ready node/node3 --timeout=60s
-    check "its kubelet answers" kubelet_answers node3
+    # The Node may still be Ready from before the kill, while the new kubelet does not listen yet.
+    check "its kubelet answers" wait_for 30 "the kubelet of node3" kubelet_answers node3
     check "pods run again" dev $A kubectl rollout status deployment/pods --timeout=90s
     check "down" dev $A down
     check "nothing is left" nothing_left $A

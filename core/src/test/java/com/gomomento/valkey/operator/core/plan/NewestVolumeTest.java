@@ -137,26 +137,24 @@ class NewestVolumeTest {
     /** The watch may not have shown yet that the primary's pod is deleted, too. That primary hands over to the replica before both end. */
     @Test
     void aReplicaThatStillHasTimeToEndIsNotSuperseded() {
-        replica.terminating = true;
-        replica.answers = false;
-        replica.deadline = scene.now.plusSeconds(30);
-        assertThat(superseded()).isEmpty();
-
-        replica.deadline = scene.now;
-        assertThat(superseded()).containsExactly(volumeOf(replica));
+        assertSupersededOnlyAfterItsGracePeriod(replica);
     }
 
     /** The pod of its successor may be deleted, too. That server then hands the role back as it ends. */
     @Test
     void aPrimaryThatHasHandedOverAndStillHasTimeToEndIsNotSuperseded() {
         replica.succeeds(primary, scene.nextEpoch());
-        primary.terminating = true;
-        primary.answers = false;
-        primary.deadline = scene.now.plusSeconds(30);
+        assertSupersededOnlyAfterItsGracePeriod(primary);
+    }
+
+    private void assertSupersededOnlyAfterItsGracePeriod(SceneNode deleted) {
+        deleted.terminating = true;
+        deleted.answers = false;
+        deleted.deadline = scene.now.plusSeconds(30);
         assertThat(superseded()).isEmpty();
 
-        primary.deadline = scene.now;
-        assertThat(superseded()).containsExactly(volumeOf(primary));
+        deleted.deadline = scene.now;
+        assertThat(superseded()).containsExactly(volumeOf(deleted));
     }
 
     private List<String> superseded() {

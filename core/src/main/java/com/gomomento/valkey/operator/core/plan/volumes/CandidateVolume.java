@@ -68,6 +68,13 @@ record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Positi
         return state().equals(Optional.of(Reading.State.BLANK));
     }
 
+    /** True if a server has run on it, and no reading has found its files blank. */
+    boolean mayHaveKeys() {
+        return reading.map(files -> files.state() != Reading.State.BLANK)
+                .orElse(VolumeNotes.has(volume, VolumeNotes.POSITION)
+                        && !VolumeNotes.has(volume, VolumeNotesRule.BLANK));
+    }
+
     boolean isComplete() {
         return state().equals(Optional.of(Reading.State.COMPLETE));
     }

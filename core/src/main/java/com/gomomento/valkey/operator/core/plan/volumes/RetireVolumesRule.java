@@ -15,7 +15,6 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.UnwrittenVolumes;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import com.gomomento.valkey.operator.core.volume.Position;
-import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.ArrayList;
@@ -78,19 +77,12 @@ public final class RetireVolumesRule implements Rule.Repair {
 
     /** A volume's own slots don't rule other keys out, because the target of a move has the keys before it owns their slots. */
     private static boolean mayHaveKeysOf(SlotSet slots, Volume volume, Situation situation) {
-        return !slots.isEmpty()
-                && mayHaveKeys(volume, situation)
-                && (CandidateVolume.of(volume, situation).slots().intersects(slots)
-                        || NotedMoves.mayHaveReached(volume.shard(), slots, situation));
-    }
-
-    /** True if a server has run on a volume, and no reading has found it blank. */
-    private static boolean mayHaveKeys(Volume volume, Situation situation) {
-        return CandidateVolume.of(volume, situation)
-                .reading()
-                .map(files -> files.state() != Reading.State.BLANK)
-                .orElse(VolumeNotes.has(volume, VolumeNotes.POSITION)
-                        && !VolumeNotes.has(volume, VolumeNotesRule.BLANK));
+        if (slots.isEmpty()) {
+            return false;
+        }
+        CandidateVolume candidate = CandidateVolume.of(volume, situation);
+        return candidate.mayHaveKeys()
+                && (candidate.slots().intersects(slots) || NotedMoves.mayHaveReached(volume.shard(), slots, situation));
     }
 
     /** A replaced server that outlives its pod still takes over if its successor fails, and then its volume gets the newest writes. */

@@ -940,7 +940,7 @@ spec:
                   type: object
                   description: >-
                     Gives each pod a PersistentVolumeClaim with an append-only file. A shard that has lost all its copies starts from
-                    its newest volume. Adding or removing it replaces the pods in a rolling update.
+                    its newest volume. Adding or removing it replaces the pods in a rolling update. Removing it deletes no claim.
                   required: [size]
                   properties:
                     size:
@@ -977,6 +977,14 @@ spec:
                         the server answers a write only when it is on the disk, which is slower. Default: "EverySecond".
                       enum: [EverySecond, Always]
                       default: EverySecond
+                    keepUnusedSeconds:
+                      type: integer
+                      format: int32
+                      description: >-
+                        How long the volume of a server stays that has crashed or was lost. The time runs only while its slots are served
+                        from another volume. If it is not set, it is 259200, which is three days. From 0 to 31536000. Example: 604800
+                      minimum: 0
+                      maximum: 31536000
                     whenDeleted:
                       type: string
                       description: >-
@@ -1498,6 +1506,25 @@ spec:
                 endpoint:
                   type: string
                   description: Host and port for clients.
+                unusedVolumes:
+                  type: array
+                  description: The PersistentVolumeClaims that the operator keeps although no pod uses them.
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys: [name]
+                  items:
+                    type: object
+                    required: [name, shard, lostWrites]
+                    properties:
+                      name: {type: string, description: Name of the PersistentVolumeClaim.}
+                      shard: {type: integer, format: int32, description: "Index of its shard, from 0."}
+                      lostWrites:
+                        type: string
+                        description: Whether it has writes that the cluster lacks. With Likely, it stays until you delete it.
+                        enum: [None, Unknown, Likely]
+                      expiresAt:
+                        type: string
+                        format: date-time
+                        description: When the operator deletes it. It is missing while the time does not run.
                 binding:
                   type: object
                   description: Names the Secret for applications, as the Service Binding specification asks. It is there only with spec.password.

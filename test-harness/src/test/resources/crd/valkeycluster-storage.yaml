@@ -6,6 +6,7 @@ accepted:
     stored: {storage: {size: 128Mi, fsync: EverySecond, whenDeleted: Retain}}
   - spec: {storage: {size: 10000000000, storageClassName: ""}}
   - spec: {storage: {size: "1e9"}}
+  - spec: {storage: {size: 1Gi, keepUnusedSeconds: 0}}
   - before: {}
     spec: {storage: {size: 1.5G, storageClassName: ssd.example.com, fsync: Always, whenDeleted: Delete}}
   - before: {storage: {size: 10Gi, storageClassName: slow}}
@@ -32,3 +33,9 @@ refused:
   - spec: {storage: {size: 1Gi, fsync: everysec}}
     field: spec.storage.fsync
     because: 'supported values: "EverySecond", "Always"'
+  - spec: {storage: {size: 1Gi, keepUnusedSeconds: -1}}
+    field: spec.storage.keepUnusedSeconds
+    because: should be greater than or equal to 0
+  - spec: {storage: {size: 1Gi, keepUnusedSeconds: 31536001}}
+    field: spec.storage.keepUnusedSeconds
+    because: should be less than or equal to 31536000

@@ -1,10 +1,6 @@
 package com.gomomento.valkey.operator.core.observe;
 
-import com.gomomento.valkey.operator.core.model.Check;
-import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
-import java.time.Instant;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -13,7 +9,7 @@ public final class LoadDetails {
 
     /** Nothing of this is known. */
     public static final LoadDetails NONE =
-            new LoadDetails(Optional.empty(), Optional.empty(), false, 0, Map.of(), Optional.empty());
+            new LoadDetails(Optional.empty(), Optional.empty(), false, 0, Optional.empty());
 
     private final Optional<AppendOnlyFile> appendOnlyFile;
 
@@ -21,7 +17,6 @@ public final class LoadDetails {
 
     private final boolean snapshotFailed;
     private final long pingOverdueSeconds;
-    private final Map<NodeId, Instant> unansweredPings;
     private final Optional<ReplicationHistory> history;
 
     private LoadDetails(
@@ -29,11 +24,9 @@ public final class LoadDetails {
             Optional<LoadedModules> modules,
             boolean snapshotFailed,
             long pingOverdueSeconds,
-            Map<NodeId, Instant> unansweredPings,
             Optional<ReplicationHistory> history) {
         this.history = history;
         this.pingOverdueSeconds = pingOverdueSeconds;
-        this.unansweredPings = unansweredPings;
         this.appendOnlyFile = appendOnlyFile;
         this.modules = modules;
         this.snapshotFailed = snapshotFailed;
@@ -46,7 +39,7 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #appendOnlyFile}. */
     public LoadDetails withAppendOnlyFile(Optional<AppendOnlyFile> other) {
-        return new LoadDetails(other, modules, snapshotFailed, pingOverdueSeconds, unansweredPings, history);
+        return new LoadDetails(other, modules, snapshotFailed, pingOverdueSeconds, history);
     }
 
     /** Returns its modules; empty if it was not asked for them. */
@@ -56,7 +49,7 @@ public final class LoadDetails {
 
     /** Returns a copy with other {@link #modules}. */
     public LoadDetails withModules(Optional<LoadedModules> other) {
-        return new LoadDetails(appendOnlyFile, other, snapshotFailed, pingOverdueSeconds, unansweredPings, history);
+        return new LoadDetails(appendOnlyFile, other, snapshotFailed, pingOverdueSeconds, history);
     }
 
     /** Returns true if its last snapshot to disk has failed. */
@@ -66,7 +59,7 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #snapshotFailed}. */
     public LoadDetails withSnapshotFailed(boolean failed) {
-        return new LoadDetails(appendOnlyFile, modules, failed, pingOverdueSeconds, unansweredPings, history);
+        return new LoadDetails(appendOnlyFile, modules, failed, pingOverdueSeconds, history);
     }
 
     /**
@@ -79,18 +72,7 @@ public final class LoadDetails {
 
     /** Returns a copy with other {@link #pingOverdueSeconds}. */
     public LoadDetails withPingOverdueSeconds(long other) {
-        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, other, unansweredPings, history);
-    }
-
-    /** Returns when it sent the first unanswered ping to each node that it suspects or has no link to, by its own clock. */
-    public Map<NodeId, Instant> unansweredPings() {
-        return unansweredPings;
-    }
-
-    /** Returns a copy with other {@link #unansweredPings}. */
-    public LoadDetails withUnansweredPings(Map<NodeId, Instant> other) {
-        return new LoadDetails(
-                appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, Check.sortedCopy(other), history);
+        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, other, history);
     }
 
     /** Returns where its stream of changes comes from; empty if the adapter does not report that. Lost writes then go unreported. */
@@ -100,7 +82,7 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #history}. */
     public LoadDetails withHistory(Optional<ReplicationHistory> other) {
-        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, unansweredPings, other);
+        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, other);
     }
 
     @Override
@@ -110,19 +92,18 @@ public final class LoadDetails {
                 && modules.equals(that.modules)
                 && history.equals(that.history)
                 && pingOverdueSeconds == that.pingOverdueSeconds
-                && unansweredPings.equals(that.unansweredPings)
                 && snapshotFailed == that.snapshotFailed;
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, unansweredPings, history);
+        return Objects.hash(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, history);
     }
 
     @Override
     public String toString() {
         return "LoadDetails[appendOnlyFile=" + appendOnlyFile + ", modules=" + modules + ", snapshotFailed="
-                + snapshotFailed + ", pingOverdueSeconds=" + pingOverdueSeconds + ", unansweredPings=" + unansweredPings
+                + snapshotFailed + ", pingOverdueSeconds=" + pingOverdueSeconds
                 + ", history=" + history + "]";
     }
 }

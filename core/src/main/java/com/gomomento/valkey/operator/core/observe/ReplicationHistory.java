@@ -12,6 +12,8 @@ import java.util.OptionalLong;
  * @param previousId {@code master_replid2}; empty if the server knows no earlier stream
  * @param branchOffset the last offset that it has of the earlier stream ({@code second_repl_offset} less 1); 0 without one
  * @param backlogHasBranch true if its backlog still has everything after {@code branchOffset}
+ * @param awaitsStream true for a replica whose link is up, and to which its primary may not be sending changes yet. After a full sync, a
+ *     primary holds them back for up to a second.
  * @param refusedSyncs how many partial syncs it has refused since its start ({@code sync_partial_err}), 0 or more
  * @param refusalsInLog how many of those refusals the operator has found in the server's log; 0 if it has not read the log
  * @param divergences what the operator has learnt from that log, or from former primaries that have no report of their own
@@ -21,6 +23,7 @@ public record ReplicationHistory(
         String previousId,
         long branchOffset,
         boolean backlogHasBranch,
+        boolean awaitsStream,
         long refusedSyncs,
         int refusalsInLog,
         List<Divergence> divergences) {
@@ -34,8 +37,13 @@ public record ReplicationHistory(
 
     /** Creates the history as the server itself reports it. */
     public ReplicationHistory(
-            String id, String previousId, long branchOffset, boolean backlogHasBranch, long refusedSyncs) {
-        this(id, previousId, branchOffset, backlogHasBranch, refusedSyncs, 0, List.of());
+            String id,
+            String previousId,
+            long branchOffset,
+            boolean backlogHasBranch,
+            boolean awaitsStream,
+            long refusedSyncs) {
+        this(id, previousId, branchOffset, backlogHasBranch, awaitsStream, refusedSyncs, 0, List.of());
     }
 
     /**

@@ -28,6 +28,7 @@ import com.gomomento.valkey.operator.core.plan.status.Downtimes;
 import com.gomomento.valkey.operator.core.plan.status.LongWait;
 import com.gomomento.valkey.operator.core.plan.status.TimeLeft;
 import com.gomomento.valkey.operator.core.plan.status.VolumeHealth;
+import com.gomomento.valkey.operator.core.plan.volumes.RoomForClaims;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -125,6 +126,7 @@ final class NextLedger {
                 .with(ResizeTries.TRIES, ResizeTries.tries(situation, draft.actions()))
                 .with(ResizeTries.KUBELET_WAITS, ResizeTries.kubeletWaits(situation))
                 .with(SlowSyncs.SYNCS, SlowSyncs.syncs(situation))
+                .with(RoomForClaims.DELETED, RoomForClaims.deleted(situation, draft))
                 .with(VolumeHealth.SLOW_FSYNCS, VolumeHealth.slowFsyncs(situation))
                 .with(TimeLeft.RESHARDING, TimeLeft.resharding(situation, draft))
                 .with(RestoreRequestRule.ADVANCED, RestoreRequestRule.advanced(situation))

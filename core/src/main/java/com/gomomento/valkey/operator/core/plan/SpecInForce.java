@@ -197,7 +197,9 @@ public final class SpecInForce {
         DeclarationDetails details = written.details();
         Optional<Storage> storage = before.storage()
                 .map(old -> details.storage()
-                        .map(wanted -> wanted.withFsync(old.fsync()).withWhenDeleted(old.whenDeleted()))
+                        .map(wanted -> wanted.withFsync(old.fsync())
+                                .withWhenDeleted(old.whenDeleted())
+                                .withKeepUnused(old.keepUnused()))
                         .orElse(old))
                 .or(details::storage);
         DeclarationDetails kept =
@@ -240,7 +242,8 @@ public final class SpecInForce {
                         Long.toString(volume.requestedBytes()),
                         volume.className(),
                         syncsAlways ? Storage.Fsync.ALWAYS : Storage.Fsync.EVERY_SECOND,
-                        volume.owner().isPresent() ? Storage.WhenDeleted.DELETE : Storage.WhenDeleted.RETAIN))
+                        volume.owner().isPresent() ? Storage.WhenDeleted.DELETE : Storage.WhenDeleted.RETAIN,
+                        Storage.LONGEST_KEEP))
                 .or(details::storage);
         return written.withDetails(details.withStorage(storage)
                 .withBackup(details.backup().map(backup -> backup.withRetention(BackupSpec.Retention.FOR_EVER))));

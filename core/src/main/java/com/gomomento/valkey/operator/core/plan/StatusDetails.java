@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.declare.AppliedConfig;
 import com.gomomento.valkey.operator.core.declare.StoredSpec;
+import com.gomomento.valkey.operator.core.volume.UnusedVolume;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -32,6 +33,7 @@ public final class StatusDetails {
         Optional<StoredSpec> specInForce = Optional.empty();
         Optional<RestoreRequest> restoreRequest = Optional.empty();
         Optional<String> binding = Optional.empty();
+        List<UnusedVolume> unusedVolumes = List.of();
 
         Values copy() {
             Values copy = new Values();
@@ -43,11 +45,13 @@ public final class StatusDetails {
             copy.specInForce = specInForce;
             copy.restoreRequest = restoreRequest;
             copy.binding = binding;
+            copy.unusedVolumes = unusedVolumes;
             return copy;
         }
 
         List<Object> all() {
-            return List.of(external, backup, fill, certificate, config, specInForce, restoreRequest, binding);
+            return List.of(
+                    external, backup, fill, certificate, config, specInForce, restoreRequest, binding, unusedVolumes);
         }
     }
 
@@ -135,6 +139,16 @@ public final class StatusDetails {
     /** Returns a copy with another value of {@link #binding}. */
     public StatusDetails withBinding(Optional<String> other) {
         return with(copy -> copy.binding = other);
+    }
+
+    /** Returns {@code status.unusedVolumes}. */
+    public List<UnusedVolume> unusedVolumes() {
+        return values.unusedVolumes;
+    }
+
+    /** Returns a copy with other {@link #unusedVolumes}. */
+    public StatusDetails withUnusedVolumes(List<UnusedVolume> others) {
+        return with(copy -> copy.unusedVolumes = List.copyOf(others));
     }
 
     @Override

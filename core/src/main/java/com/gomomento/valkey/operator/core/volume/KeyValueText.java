@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import java.time.DateTimeException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;
@@ -21,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The text in which the operator and its pods tell each other about volumes: a line {@code name=value} for each fact. Unknown names are
@@ -65,6 +65,14 @@ final class KeyValueText {
         return Long.parseLong(text(name));
     }
 
+    /** Reads so many numbers with a space between them. They may be negative. */
+    List<Long> numbers(String name, int count) {
+        List<Long> numbers =
+                Stream.of(text(name).split(" ", -1)).map(Long::valueOf).toList();
+        Check.that(numbers.size() == count, name + " has not " + count + " numbers");
+        return numbers;
+    }
+
     SlotSet slots(String name) {
         return slotsOf(text(name));
     }
@@ -82,19 +90,6 @@ final class KeyValueText {
         }
         open.sort(Comparator.comparingInt(OpenSlot::slot));
         return open;
-    }
-
-    /** Reads what {@link Writer#put(String, Map)} has written. */
-    Map<NodeId, Instant> times(String name) {
-        Map<NodeId, Instant> times = new HashMap<>();
-        for (String word : text(name).split(" ", -1)) {
-            if (!word.isEmpty()) {
-                String[] parts = word.split(":", 2);
-                Check.that(parts.length == 2, name + " has no time");
-                times.put(new NodeId(parts[0]), Instant.ofEpochSecond(Long.parseLong(parts[1])));
-            }
-        }
-        return times;
     }
 
     private static SlotSet slotsOf(String text) {
@@ -147,14 +142,6 @@ final class KeyValueText {
                     name,
                     byPeer.entrySet().stream()
                             .map(peer -> peer.getKey() + ":" + textOf(peer.getValue()))
-                            .collect(Collectors.joining(" ")));
-        }
-
-        Writer put(String name, Map<NodeId, Instant> times) {
-            return put(
-                    name,
-                    times.entrySet().stream()
-                            .map(time -> time.getKey() + ":" + time.getValue().getEpochSecond())
                             .collect(Collectors.joining(" ")));
         }
 

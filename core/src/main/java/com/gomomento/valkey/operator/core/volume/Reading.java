@@ -1,13 +1,10 @@
 package com.gomomento.valkey.operator.core.volume;
 
-import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.OptionalLong;
 
 /**
  * The result of inspecting the files on a volume.
@@ -22,6 +19,8 @@ import java.util.TreeMap;
  * @param version of the server that wrote the base of the append-only file; empty text if the base does not say
  * @param hasTransactions true if transactions or scripts have written to the file since its base
  * @param baseWrittenAt when the last rewrite or full sync replaced the base; 1970 if that is not known
+ * @param growth how many bytes a replica would have appended for the commands behind the volume's {@link SyncPoint}. Empty without one, and
+ *     if the file was rewritten since. Negative if a power cut has made the file shorter.
  */
 public record Reading(
         State state,
@@ -33,21 +32,8 @@ public record Reading(
         String stamp,
         String version,
         boolean hasTransactions,
-        Instant baseWrittenAt) {
-
-    /** Creates the reading of files whose base has no known time. */
-    public Reading(
-            State state,
-            String detail,
-            Optional<Nodes> nodes,
-            Instant writtenAt,
-            long tornBytes,
-            long freeBytes,
-            String stamp,
-            String version,
-            boolean hasTransactions) {
-        this(state, detail, nodes, writtenAt, tornBytes, freeBytes, stamp, version, hasTransactions, Instant.EPOCH);
-    }
+        Instant baseWrittenAt,
+        OptionalLong growth) {
 
     /** Creates the reading of files that name no version, and have no transactions. */
     public Reading(
@@ -58,7 +44,18 @@ public record Reading(
             long tornBytes,
             long freeBytes,
             String stamp) {
-        this(state, detail, nodes, writtenAt, tornBytes, freeBytes, stamp, "", false);
+        this(
+                state,
+                detail,
+                nodes,
+                writtenAt,
+                tornBytes,
+                freeBytes,
+                stamp,
+                "",
+                false,
+                Instant.EPOCH,
+                OptionalLong.empty());
     }
 
     /** How much of its server's data a volume has. The states are ordered from the worst to the best. */
@@ -79,21 +76,12 @@ public record Reading(
      * @param position the server's own role, epoch and slots
      * @param currentEpoch the highest epoch that it has heard of, also in an election
      * @param openSlots slots that it was moving key by key
-     * @param lastContacts for primaries without slots, such as the one that it has replaced: when it sent its first unanswered ping. If it
-     *     missed no answer, the time at which it wrote the file.
      */
-    public record Nodes(
-            Position position, long currentEpoch, List<OpenSlot> openSlots, Map<NodeId, Instant> lastContacts) {
+    public record Nodes(Position position, long currentEpoch, List<OpenSlot> openSlots) {
 
-        /** Copies the collections. */
+        /** Copies the list. */
         public Nodes {
             openSlots = List.copyOf(openSlots);
-            lastContacts = Collections.unmodifiableMap(new TreeMap<>(lastContacts));
-        }
-
-        /** Creates the notes of a server that knows no primary without slots. */
-        public Nodes(Position position, long currentEpoch, List<OpenSlot> openSlots) {
-            this(position, currentEpoch, openSlots, Map.of());
         }
     }
 
@@ -104,8 +92,8 @@ public record Reading(
         nodes.ifPresent(known -> known.position()
                 .write(words)
                 .put("currentEpoch", known.currentEpoch())
-                .put("open", known.openSlots())
-                .put("contacts", known.lastContacts()));
+                .put("open", known.openSlots()));
+        growth.ifPresent(bytes -> words.put("growth", bytes));
         // Kubernetes keeps the end of a message that is too long. Without its first line, that is no reading.
         return words.put("writtenAt", writtenAt.getEpochSecond())
                 .put("tornBytes", tornBytes)
@@ -126,10 +114,7 @@ public record Reading(
                         words.text("detail"),
                         words.has("id")
                                 ? Optional.of(new Nodes(
-                                        Position.read(words),
-                                        words.number("currentEpoch"),
-                                        words.openSlots("open"),
-                                        words.has("contacts") ? words.times("contacts") : Map.of()))
+                                        Position.read(words), words.number("currentEpoch"), words.openSlots("open")))
                                 : Optional.empty(),
                         Instant.ofEpochSecond(words.number("writtenAt")),
                         words.number("tornBytes"),
@@ -137,6 +122,9 @@ public record Reading(
                         words.text("stamp"),
                         words.has("version") ? words.text("version") : "",
                         words.has("transactions") && words.text("transactions").equals("true"),
-                        Instant.ofEpochSecond(words.has("baseWrittenAt") ? words.number("baseWrittenAt") : 0)));
+                        Instant.ofEpochSecond(words.has("baseWrittenAt") ? words.number("baseWrittenAt") : 0),
+                        words.has("growth")
+                                ? OptionalLong.of(words.numbers("growth", 1).getFirst())
+                                : OptionalLong.empty()));
     }
 }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.volume;
 
 import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.model.Check;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -9,40 +10,57 @@ import java.util.Optional;
  *
  * @param size of each volume, as a Kubernetes quantity
  * @param className the StorageClass; empty for Kubernetes' default
+ * @param keepUnused how long a volume without a receipt stays, from 0 to {@link #LONGEST_KEEP}
  */
-public record Storage(String size, Optional<String> className, Fsync fsync, WhenDeleted whenDeleted) {
+public record Storage(
+        String size, Optional<String> className, Fsync fsync, WhenDeleted whenDeleted, Duration keepUnused) {
+
+    /** The default of {@link #keepUnused}. It outlasts a weekend. */
+    public static final Duration KEEP_UNUSED = Duration.ofDays(3);
+
+    /** The limit of {@link #keepUnused}. */
+    public static final Duration LONGEST_KEEP = Duration.ofDays(365);
 
     /** A server rewrites its append-only file when that has 64 MiB at the earliest, and needs room for both files. */
     public static final long LEAST_BYTES = 128L << 20;
 
-    /** Refuses a size that is no quantity. */
+    /** Refuses a size that is no quantity, and a time out of its range. */
     public Storage {
         Check.that(bytes(size).isPresent(), "size is '" + size + "', allowed is a quantity such as 10Gi");
+        Check.that(
+                !keepUnused.isNegative() && keepUnused.compareTo(LONGEST_KEEP) <= 0,
+                "spec.storage.keepUnusedSeconds is " + keepUnused.toSeconds() + ", allowed is 0 to "
+                        + LONGEST_KEEP.toSeconds());
     }
 
     /** Returns volumes of this size, with all defaults. */
     public static Storage of(String size) {
-        return new Storage(size, Optional.empty(), Fsync.EVERY_SECOND, WhenDeleted.RETAIN);
+        return new Storage(size, Optional.empty(), Fsync.EVERY_SECOND, WhenDeleted.RETAIN, KEEP_UNUSED);
     }
 
     /** Returns a copy with another size. */
     public Storage withSize(String other) {
-        return new Storage(other, className, fsync, whenDeleted);
+        return new Storage(other, className, fsync, whenDeleted, keepUnused);
     }
 
     /** Returns a copy that names this StorageClass. */
     public Storage withClassName(String other) {
-        return new Storage(size, Optional.of(other), fsync, whenDeleted);
+        return new Storage(size, Optional.of(other), fsync, whenDeleted, keepUnused);
     }
 
     /** Returns a copy with another {@link #fsync}. */
     public Storage withFsync(Fsync other) {
-        return new Storage(size, className, other, whenDeleted);
+        return new Storage(size, className, other, whenDeleted, keepUnused);
     }
 
     /** Returns a copy with another {@link #whenDeleted}. */
     public Storage withWhenDeleted(WhenDeleted other) {
-        return new Storage(size, className, fsync, other);
+        return new Storage(size, className, fsync, other, keepUnused);
+    }
+
+    /** Returns a copy with another {@link #keepUnused}. */
+    public Storage withKeepUnused(Duration other) {
+        return new Storage(size, className, fsync, whenDeleted, other);
     }
 
     /** Returns the size in bytes. */

@@ -1,13 +1,12 @@
 package com.gomomento.valkey.operator.core.plan;
 
-import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The fields of a {@link Reading} that a test changes. */
 final class EditedReading {
@@ -16,6 +15,7 @@ final class EditedReading {
     Optional<Reading.Nodes> nodes;
     Instant writtenAt;
     Instant baseWrittenAt;
+    OptionalLong growth;
     long freeBytes;
     String version;
     boolean transactions;
@@ -29,6 +29,7 @@ final class EditedReading {
         nodes = old.nodes();
         writtenAt = old.writtenAt();
         baseWrittenAt = old.baseWrittenAt();
+        growth = old.growth();
         freeBytes = old.freeBytes();
         version = old.version();
         transactions = old.hasTransactions();
@@ -38,12 +39,6 @@ final class EditedReading {
     void stoodAt(Role role, long epoch, SlotSet slots) {
         nodes = nodes.map(known -> new Reading.Nodes(
                 new Position(known.position().id(), role, epoch, slots), known.currentEpoch(), known.openSlots()));
-    }
-
-    /** Adds to {@code nodes.conf} when the server last heard a primary that it has replaced. */
-    void heard(NodeId old, Instant until) {
-        nodes = nodes.map(known ->
-                new Reading.Nodes(known.position(), known.currentEpoch(), known.openSlots(), Map.of(old, until)));
     }
 
     Reading reading() {
@@ -57,6 +52,7 @@ final class EditedReading {
                 old.stamp(),
                 version,
                 transactions,
-                baseWrittenAt);
+                baseWrittenAt,
+                growth);
     }
 }

@@ -112,7 +112,7 @@ class LiveCopyTest {
     }
 
     @Test
-    void aStartFromAReplicaThatHasMissedAFailoverIsReportedAndLeavesItsPrimarysVolumeInDoubt() {
+    void aSupersededPrimaryOutranksAReplicaThatHasMissedTheFailoverAndTheStartIsReported() {
         world.note(primary, VolumeNotes.Standing.SUPERSEDED);
         world.kill(List.of(primary, first, second));
         world.reread(first, files -> files.writtenAt = Scene.NOW.minusSeconds(60));
@@ -121,11 +121,7 @@ class LiveCopyTest {
 
         Plan plan = world.step();
 
-        assertThat(plan.status().loss().orElseThrow()).contains("starts from the older volume " + volumeOf(first));
-        assertThat(VolumeNotes.text(world.volume(primary), "valkey.gomomento.com/doubt"))
-                .startsWith("primary " + Scene.NOW.minusSeconds(60).getEpochSecond());
-        assertThat(VolumeNotes.has(world.volume(primary), "valkey.gomomento.com/clean-end"))
-                .isFalse();
+        assertThat(plan.status().loss().orElseThrow()).contains("starts from the older volume " + volumeOf(primary));
     }
 
     @Test

@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
+import com.gomomento.valkey.operator.core.volume.Finding;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which volume of a sharded cluster has the newest data, and whether one that is out of reach may have newer data (S29). */
@@ -257,40 +259,31 @@ class NewestVolumeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9, -1, true", "9, 0, true", "1, -1, false", "1, 1, false"})
-    void theVolumeOfASuccessorThatNobodySawStaysDoubtful(long epoch, int writtenAfterSeconds, boolean reportedAtOnce) {
+    @ValueSource(ints = {-1, 0})
+    void aSuccessorThatNobodySawStartsWhateverItsNoteAndItsClockSay(int writtenAfterSeconds) {
         world.kill(List.of(primary, replica));
         world.reread(replica, files -> {
-            files.stoodAt(Role.PRIMARY, epoch, primary.slots);
+            files.stoodAt(Role.PRIMARY, 9, primary.slots);
             files.writtenAt = Scene.NOW.plusSeconds(writtenAfterSeconds);
         });
         world.note(replica, VolumeNotes.Standing.SUPERSEDED);
 
         Plan plan = world.step();
 
-        assertThat(startedVolumes(plan)).containsExactly(volumeOf(primary));
-        assertThat(VolumeNotes.text(world.volume(replica), "valkey.gomomento.com/doubt"))
-                .startsWith("replica ");
-        assertThat(VolumeNotes.has(world.volume(replica), "valkey.gomomento.com/clean-end"))
-                .isFalse();
-        assertThat(plan.status().loss().isPresent()).isEqualTo(reportedAtOnce);
+        assertThat(startedVolumes(plan)).containsExactly(volumeOf(replica));
+        assertThat(plan.status().loss()).isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource({"REPLICA, 1, true", "REPLICA, 0, true", "PRIMARY, 1, false", "PRIMARY, 2, true"})
-    void theRaisedEpochOfAnOldPrimaryDoesNotClearTheVolumeOfItsSuccessor(
-            Role noted, int writtenAfterSeconds, boolean doubtful) {
+    @EnumSource(Role.class)
+    void theRaisedEpochOfAnOldPrimaryDoesNotClearTheVolumeOfItsSuccessor(Role noted) {
         world.kill(List.of(primary, replica));
         world.note(replica, noted, primary.epoch, primary.slots);
         world.reread(primary, files -> files.stoodAt(Role.PRIMARY, 13, primary.slots));
-        world.reread(replica, files -> {
-            files.stoodAt(Role.PRIMARY, 7, primary.slots);
-            files.writtenAt = Scene.NOW.plusSeconds(writtenAfterSeconds);
-        });
+        world.reread(replica, files -> files.stoodAt(Role.PRIMARY, 7, primary.slots));
 
         assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
-        assertThat(VolumeNotes.has(world.volume(replica), "valkey.gomomento.com/clean-end"))
-                .isEqualTo(!doubtful);
+        assertThat(Finding.of(world.volume(replica))).isEmpty();
     }
 
     @Test

@@ -16,8 +16,10 @@ import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
+import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -104,7 +106,11 @@ class StartSlotsTest {
         second.slots = second.slots.plus(primary.slots);
         primary.slots = SlotSet.EMPTY;
         world.kill(List.of(primary, replica));
-        assertThat(starts(world.step())).as("without a move").isEmpty();
+        Map<String, Volume> unjudged = Map.copyOf(world.volumes);
+        Plan without = world.step();
+        assertThat(starts(without)).as("without a move").isEmpty();
+        assertThat(without.status().loss()).isEmpty();
+        world.volumes.putAll(unjudged);
 
         Plans.open(second, new OpenSlot(1, true, primary.id));
         Start start = start();
@@ -117,6 +123,7 @@ class StartSlotsTest {
     void noVolumeIsReadWhileAllSlotsAreServedAndMoveBetweenLiveShards() {
         second.slots = second.slots.plus(primary.slots);
         primary.slots = SlotSet.EMPTY;
+        world.step();
         world.kill(List.of(primary, replica));
         world.readers.clear();
         Plans.open(second, new OpenSlot(1, true, third.id));

@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
+import com.gomomento.valkey.operator.core.volume.Finding;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
@@ -22,7 +23,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** When a volume that no member uses is deleted (S30). */
+/** What even a volume with a receipt waits for (S30). */
 class UnusedVolumesTest {
     private final VolumeScene world = new VolumeScene(3, 1);
     private final Scene scene = world.scene;
@@ -64,7 +65,7 @@ class UnusedVolumesTest {
 
     @Test
     void theNewestUnusedVolumeStaysUntilAReplicaHasTheDataOnItsDisk() {
-        world.endedInSight(replica);
+        world.retire(replica);
         world.change(world.volume(replica), volume -> {
             volume.name = "a-older";
             volume.notes.put(
@@ -83,11 +84,13 @@ class UnusedVolumesTest {
     @Test
     void aVolumeThatIsDeletedIsNotWrittenToAndThePrimaryIsAskedOnceMore() {
         scene.replicas = 0;
+        world.retire(replica);
         scene.nodes.remove(replica);
 
         Plan plan = world.step();
 
-        assertThat(only(VolumeAction.Mark.class, plan)).isEmpty();
+        assertThat(only(VolumeAction.Mark.class, plan))
+                .noneMatch(mark -> mark.volume().name().equals(volumeOf(replica)));
         assertThat(only(VolumeAction.Delete.class, plan))
                 .contains(new VolumeAction.Delete(world.volume(replica), List.of(primary.name)));
     }
@@ -174,14 +177,16 @@ class UnusedVolumesTest {
         empty.epoch = old.epoch - 1;
         lost.giveVolume(empty);
 
-        assertThat(deletedVolumes(lost.step())).containsExactly(volumeOf(old));
+        assertThat(lost.step().status().details().unusedVolumes())
+                .singleElement()
+                .matches(line -> line.expiresAt().isPresent());
     }
 
     @Test
     void theEpochOfAServerWithoutSlotsProtectsNoVolume() {
         dropReplicas();
         world.note(replica, Role.PRIMARY, 9, SlotSet.EMPTY);
-        world.endedInSight(replica);
+        world.retire(replica);
 
         assertThat(deletedVolumes(world.step())).contains(volumeOf(replica));
     }
@@ -192,6 +197,7 @@ class UnusedVolumesTest {
         List<SceneNode> removed = List.of(scene.node(2, 0), scene.node(2, 1));
         scene.shards = 2;
         removed.forEach(node -> world.note(node, Role.PRIMARY, node.epoch, SlotSet.EMPTY));
+        removed.forEach(world::retire);
         scene.nodes.removeAll(removed);
         taker.slots = SlotSet.ALL.minus(primary.slots);
         taker.joined = false;
@@ -265,18 +271,24 @@ class UnusedVolumesTest {
     }
 
     @Test
-    void theVolumesGoWhenStorageIsRemovedAndThePrimaryHasNone() {
+    void theVolumesStayWhenStorageIsRemoved() {
         scene.nodes.forEach(node -> node.details = PodDetails.NONE);
-        scene.nodes.forEach(world::endedInSight);
+        scene.nodes.forEach(world::retire);
         world.storage = Optional.empty();
 
-        assertThat(deletedVolumes(world.step())).hasSize(6);
+        Plan plan = world.step();
+
+        assertThat(deletedVolumes(plan)).isEmpty();
+        assertThat(plan.status().details().unusedVolumes())
+                .hasSize(6)
+                .allMatch(line -> line.expiresAt().isEmpty());
+        assertThat(advice(plan)).containsOnlyOnce("the cluster has no spec.storage any more");
     }
 
     @Test
     void whileThePrimaryHasNoVolumeAnOldCopyStaysUntilAReplicaHasTheDataOnItsDisk() {
         primary.details = PodDetails.NONE;
-        world.endedInSight(primary);
+        world.retire(primary);
         replica.appendOnlyFile = Optional.of(VolumeScene.REWRITING);
         assertThat(deletedVolumes(world.step())).isEmpty();
 
@@ -301,6 +313,7 @@ class UnusedVolumesTest {
 
     private void dropReplicas() {
         scene.replicas = 0;
+        scene.nodes.stream().filter(node -> node.ordinal > 0).forEach(world::retire);
         scene.nodes.removeIf(node -> node.ordinal > 0);
     }
 
@@ -333,7 +346,11 @@ class UnusedVolumesTest {
 
     @Test
     void aReplicaThatCopiesAnotherShardDoesNotMakeTheSpareVolumeNeedless() {
-        world.change(world.volume(replica), volume -> volume.name = "spare");
+        world.change(world.volume(replica), volume -> {
+            volume.name = "spare";
+            volume.notes.put(VolumeNotes.MEMBER, "gone");
+            volume.notes.put(Finding.ANNOTATION, Finding.RETIRED.name());
+        });
         replica.follows = Optional.of(scene.node(1, 0));
         assertThat(deletedVolumes(world.step())).isEmpty();
 

@@ -22,8 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** How the volumes of a shard without a live copy are read, and what users are told while one of them is out of reach. */
 class VolumeReadingTest {
@@ -262,11 +260,10 @@ class VolumeReadingTest {
         assertThat(startedVolumes(world.stepAfter(1))).containsExactly(volumeOf(primary));
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"SUPERSEDED", "SKIPPED"})
-    void theReadingOfAVolumeThatCannotWinIsNotAwaited(VolumeNotes.Standing standing) {
+    @Test
+    void theReadingOfASkippedVolumeIsNotAwaited() {
         world.stillReading(replica);
-        world.note(replica, standing);
+        world.note(replica, VolumeNotes.Standing.SKIPPED);
 
         assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
     }

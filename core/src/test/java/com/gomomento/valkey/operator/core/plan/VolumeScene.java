@@ -25,6 +25,7 @@ import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
+import com.gomomento.valkey.operator.core.volume.Finding;
 import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Reading;
@@ -126,9 +127,9 @@ final class VolumeScene {
         change(node, volume -> volume.notes.put(VolumeNotes.STANDING, standing.name()));
     }
 
-    /** An earlier step has seen the node's server end, so its volume needs no reading. */
-    void endedInSight(SceneNode node) {
-        change(node, volume -> volume.notes.put("valkey.gomomento.com/clean-end", "true"));
+    /** The node's server has left as planned, and its volume has the receipt. */
+    void retire(SceneNode node) {
+        change(node, volume -> volume.notes.put(Finding.ANNOTATION, Finding.RETIRED.name()));
     }
 
     /** The operator has last seen the node's server in this place. */

@@ -112,6 +112,7 @@ class VolumesTest {
     @Test
     void anOldVolumeStaysUntilThePrimaryAndAReplicaHaveWrittenTheirFiles() {
         SceneNode successor = scene.add(0, 1).joinedUnder(primary);
+        world.retire(replica);
         scene.nodes.remove(replica);
         world.giveVolume(successor);
         world.volumes.put("lost", renamed(world.volume(successor), "lost"));
@@ -137,6 +138,7 @@ class VolumesTest {
         primary.slots = replica.slots;
         scene.nodes.remove(replica);
         SceneNode other = scene.node(1, 1);
+        world.retire(other);
         scene.nodes.remove(other);
         scene.replicas = 0;
         world.skip(other);

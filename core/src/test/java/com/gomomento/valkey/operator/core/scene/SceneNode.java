@@ -18,6 +18,7 @@ import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
@@ -135,6 +136,8 @@ public final class SceneNode {
     public long keptBytes;
 
     public Optional<AppendOnlyFile> appendOnlyFile = Optional.empty();
+
+    public Optional<ReplicationHistory> history = Optional.empty();
 
     public Optional<LoadedModules> modules = Optional.empty();
 
@@ -402,6 +405,7 @@ public final class SceneNode {
                         fork,
                         LoadDetails.NONE
                                 .withAppendOnlyFile(appendOnlyFile)
+                                .withHistory(history)
                                 .withModules(modules)
                                 .withSnapshotFailed(snapshotFailed)
                                 .withPingOverdueSeconds(pingOverdueSeconds)));

@@ -35,7 +35,7 @@ class KeyValueTextTest {
             Reading reading = new Reading(
                     Reading.State.COMPLETE,
                     "a=b",
-                    Optional.of(new Reading.Nodes(position, 99, open, Map.of(ID, Instant.ofEpochSecond(run)))),
+                    Optional.of(new Reading.Nodes(position, 99, open)),
                     Instant.EPOCH,
                     1,
                     2,

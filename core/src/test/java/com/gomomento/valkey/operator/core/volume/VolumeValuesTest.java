@@ -108,8 +108,8 @@ class VolumeValuesTest {
         String text = "state=COMPLETE\ndetail=\nwrittenAt=5\ntornBytes=1\nfreeBytes=2\nstamp=s\nlater=fact\nno fact";
 
         assertThat(Reading.parse(text))
-                .contains(new Reading(
-                        Reading.State.COMPLETE, "", Optional.empty(), Instant.ofEpochSecond(5), 1, 2, "s", "", false));
+                .contains(
+                        new Reading(Reading.State.COMPLETE, "", Optional.empty(), Instant.ofEpochSecond(5), 1, 2, "s"));
     }
 
     @Test

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
 import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import com.gomomento.valkey.operator.core.volume.Start;
+import com.gomomento.valkey.operator.core.volume.SyncPoint;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,7 +141,9 @@ public final class VolumePods {
                                 ? Map.of("name", DATA, "emptyDir", Map.of("sizeLimit", "1Mi"))
                                 : data(claim)));
         Map<String, Object> mount = PodTemplate.readOnly(DATA, ServerConfig.DATA_DIR);
-        spec.put("containers", List.of(container(READ, image, List.of(), resources, List.of(mount))));
+        List<String> point =
+                SyncPoint.of(read.volume()).map(SyncPoint::text).stream().toList();
+        spec.put("containers", List.of(container(READ, image, point, resources, List.of(mount))));
         return MoverPod.around(spec, owner, Names.volumeReader(owner.key(), claim), PURPOSE, Map.of());
     }
 

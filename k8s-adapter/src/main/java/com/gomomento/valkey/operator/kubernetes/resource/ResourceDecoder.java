@@ -254,6 +254,7 @@ public final class ResourceDecoder {
                         .withExternal(ReachFields.address(status))
                         .withCertificate(TlsFields.certificate(status))
                         .withBinding(status.object("binding").text("name"))
+                        .withUnusedVolumes(StorageFields.unused(status))
                         .withConfig(RolloutFields.applied(status))
                         .withBackup(BackupDecoder.summary(status))
                         .withFill(BackupDecoder.fill(status))

@@ -73,6 +73,7 @@ public final class ResourceEncoder {
                         .map(valid ->
                                 Map.of("notBefore", time(valid.notBefore()), "notAfter", time(valid.notAfter()))));
         putOrNull(json, "binding", status.details().binding().map(name -> Map.of("name", name)));
+        putOrNull(json, "unusedVolumes", StorageFields.json(status.details().unusedVolumes()));
         BackupEncoder.addTo(json, status.details());
         putOrNull(json, "config", status.details().config().map(RolloutFields::json));
         putOrNull(json, StoredSpecFields.FIELD, StoredSpecFields.json(status, current));

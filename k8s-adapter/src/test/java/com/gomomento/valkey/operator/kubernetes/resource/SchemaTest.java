@@ -214,6 +214,7 @@ class SchemaTest {
         assertThat(cluster.words("spec.failover.onNodeLoss")).isEqualTo(FailoverFields.ON_NODE_LOSS.keySet());
         assertThat(cluster.words("spec.storage.fsync")).isEqualTo(StorageFields.FSYNC.keySet());
         assertThat(cluster.words("spec.storage.whenDeleted")).isEqualTo(StorageFields.WHEN_DELETED.keySet());
+        assertThat(cluster.words("status.unusedVolumes[0].lostWrites")).isEqualTo(StorageFields.LOST_WRITES.keySet());
         assertThat(cluster.words("spec.resources.cpuLimit")).isEqualTo(Words.CPU_LIMITS.keySet());
         assertThat(cluster.words("spec.disruptionBudget")).isEqualTo(Words.BUDGETS.keySet());
         assertThat(cluster.words("status.state")).isEqualTo(Words.STATES.keySet());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.gomomento.valkey.operator.core.volume.Storage;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,8 +16,22 @@ class StorageFieldsTest {
     @Test
     void readsAllFields() {
         assertThat(read(Map.of(
-                        "size", "1.5Gi", "storageClassName", "fast", "fsync", "Always", "whenDeleted", "Delete")))
-                .contains(new Storage("1.5Gi", Optional.of("fast"), Storage.Fsync.ALWAYS, Storage.WhenDeleted.DELETE));
+                        "size",
+                        "1.5Gi",
+                        "storageClassName",
+                        "fast",
+                        "fsync",
+                        "Always",
+                        "whenDeleted",
+                        "Delete",
+                        "keepUnusedSeconds",
+                        60)))
+                .contains(new Storage(
+                        "1.5Gi",
+                        Optional.of("fast"),
+                        Storage.Fsync.ALWAYS,
+                        Storage.WhenDeleted.DELETE,
+                        Duration.ofMinutes(1)));
     }
 
     @Test

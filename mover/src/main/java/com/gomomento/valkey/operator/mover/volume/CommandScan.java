@@ -25,6 +25,10 @@ final class CommandScan {
 
     private final RandomAccessFile in;
     private final VolumeFile file;
+    private final Listener listener;
+
+    /** The size of the increments before this one. */
+    private final long before;
 
     private final byte[] buffer = new byte[1 << 16];
 
@@ -47,7 +51,21 @@ final class CommandScan {
     private boolean hasCommandAfterHole;
     private long powerCutAt = END;
 
-    private CommandScan(RandomAccessFile in, VolumeFile file) {
+    /** Hears of each whole command or transaction. */
+    interface Listener {
+
+        /**
+         * Is called in the order of the files.
+         *
+         * @param end its end, counted from the beginning of the first increment
+         * @param commands how many commands it has, with {@code MULTI} and {@code EXEC}, and without {@code SELECT}
+         */
+        void passed(long end, long commands);
+    }
+
+    private CommandScan(RandomAccessFile in, VolumeFile file, Listener listener, long before) {
+        this.listener = listener;
+        this.before = before;
         this.in = in;
         this.file = file;
     }
@@ -66,7 +84,8 @@ final class CommandScan {
      * Scans the increments as one log. There are several while a rewrite runs. When that begins, the server syncs the previous file in the
      * background, so this one can be torn too. Then nothing in the later files was synced.
      */
-    static Result of(List<VolumeFile> increments) throws IOException, Damage {
+    static Result of(List<VolumeFile> increments, Listener listener) throws IOException, Damage {
+        long before = 0;
         long later = 0;
         for (VolumeFile file : increments) {
             later += file.bytes();
@@ -77,7 +96,8 @@ final class CommandScan {
         for (VolumeFile file : increments) {
             later -= file.bytes();
             try (RandomAccessFile in = new RandomAccessFile(file.path().toFile(), "r")) {
-                CommandScan scan = new CommandScan(in, file);
+                CommandScan scan = new CommandScan(in, file, listener, before);
+                before += file.bytes();
                 do {
                     scan.commands();
                 } while (scan.passesHole());
@@ -101,6 +121,7 @@ final class CommandScan {
     private void commands() throws IOException {
         boolean inTransaction = false;
         boolean written = hasData;
+        long commands = 0;
         while (true) {
             if (peek() == '#') {
                 if (!annotation()) {
@@ -118,11 +139,14 @@ final class CommandScan {
                 hasCommandAfterHole = !holes.isEmpty();
                 inTransaction = name == MULTI || (inTransaction && name != EXEC);
                 written |= name != SELECT;
+                commands += name == SELECT ? 0 : 1;
                 hasTransactions |= name == EXEC;
             }
             if (!inTransaction) {
                 whole = offset();
                 hasData = written;
+                listener.passed(before + whole, commands);
+                commands = 0;
             }
         }
     }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.mover.volume;
 
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Reading.State;
+import com.gomomento.valkey.operator.core.volume.SyncPoint;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,6 @@ final class Contents {
     private final SortedMap<String, VolumeFile> top;
     private final SortedMap<String, VolumeFile> folder;
     private final String nodes;
-    private final Instant nodesSavedAt;
 
     /** Lists the server's {@code dir}. */
     Contents(Path dir) throws IOException {
@@ -46,16 +46,16 @@ final class Contents {
         nodes = nodesConf == null || nodesConf.bytes() > LONGEST_NODES
                 ? ""
                 : new String(nodesConf.read(0, LONGEST_NODES), StandardCharsets.ISO_8859_1);
-        nodesSavedAt = nodesConf == null ? Instant.EPOCH : nodesConf.changedAt();
     }
 
-    /** Scans the files. */
-    Reading read() throws IOException {
-        Optional<Reading.Nodes> known = nodesFile().nodes(nodesSavedAt);
+    /** Scans the files. {@code mark} is that of the volume's sync point. */
+    Reading read(Optional<SyncPoint.Mark> mark) throws IOException {
+        Optional<Reading.Nodes> known = nodesFile().nodes();
         long free = dir.toFile().getUsableSpace();
         try {
             AofManifest manifest = manifest();
-            CommandScan.Result scan = CommandScan.of(manifest.increments());
+            Growth growth = Growth.since(mark, manifest);
+            CommandScan.Result scan = CommandScan.of(manifest.increments(), growth);
             boolean blank = !scan.hasData()
                     && (manifest.base().isEmpty()
                             || BaseFile.isFirst(manifest.base().get()));
@@ -77,7 +77,8 @@ final class Contents {
                     stamp(),
                     version.orElse(""),
                     scan.hasTransactions(),
-                    manifest.base().isPresent() ? manifest.base().get().changedAt() : Instant.EPOCH);
+                    manifest.base().isPresent() ? manifest.base().get().changedAt() : Instant.EPOCH,
+                    growth.bytes());
         } catch (Damage damage) {
             String detail =
                     damage.clause().substring(0, Math.min(damage.clause().length(), LONGEST_DETAIL));

@@ -9,16 +9,13 @@ import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The text of {@code nodes.conf}: a line as in {@code CLUSTER NODES} for each node, and a last line with the epochs. */
 final class NodesFile {
@@ -28,7 +25,7 @@ final class NodesFile {
     private static final int ADDRESS = 1;
     private static final int FLAGS = 2;
     private static final int PRIMARY = 3;
-    private static final int PING_SENT = 4;
+
     private static final int EPOCH = 6;
     private static final int SLOTS = 8;
     private static final String SHARD_ID = "shard-id=";
@@ -39,9 +36,6 @@ final class NodesFile {
      * refuse clients for up to 15 s.
      */
     private static final String ABSENT = "master";
-
-    /** A reading must fit into a termination message. A server that was replaced has one of the highest epochs among those without slots. */
-    private static final int MOST_CONTACTS = 3;
 
     /** The words of each line, by the first of them. */
     private final Map<String, List<String>> lines = new HashMap<>();
@@ -56,12 +50,12 @@ final class NodesFile {
         }
     }
 
-    /** Returns what the server has noted in a file that it wrote at {@code savedAt}; empty if the text is not whole. */
-    Optional<Reading.Nodes> nodes(Instant savedAt) {
+    /** Returns what the server has noted; empty if the text is not whole. */
+    Optional<Reading.Nodes> nodes() {
         try {
             for (List<String> line : lines.values()) {
                 if (line.size() >= SLOTS && has(line, "myself")) {
-                    return Optional.of(nodes(line, savedAt));
+                    return Optional.of(nodes(line));
                 }
             }
             return Optional.empty();
@@ -70,7 +64,7 @@ final class NodesFile {
         }
     }
 
-    private Reading.Nodes nodes(List<String> myself, Instant savedAt) {
+    private Reading.Nodes nodes(List<String> myself) {
         Role role = has(myself, "master") ? Role.PRIMARY : Role.REPLICA;
         List<String> primary = lines.getOrDefault(myself.get(PRIMARY), myself);
         List<SlotRange> slots = new ArrayList<>();
@@ -95,23 +89,7 @@ final class NodesFile {
             }
         }
         return new Reading.Nodes(
-                new Position(new NodeId(myself.getFirst()), role, epoch, SlotSet.of(slots)),
-                highest,
-                open,
-                lastContacts(savedAt));
-    }
-
-    private Map<NodeId, Instant> lastContacts(Instant savedAt) {
-        return lines.values().stream()
-                .filter(line -> line.size() == SLOTS && has(line, "master") && !has(line, "myself"))
-                .sorted(Comparator.comparingLong((List<String> line) -> epoch(line.get(EPOCH)))
-                        .reversed())
-                .limit(MOST_CONTACTS)
-                .collect(Collectors.toMap(
-                        line -> new NodeId(line.getFirst()),
-                        line -> line.get(PING_SENT).equals("0")
-                                ? savedAt
-                                : Instant.ofEpochMilli(Long.parseLong(line.get(PING_SENT)))));
+                new Position(new NodeId(myself.getFirst()), role, epoch, SlotSet.of(slots)), highest, open);
     }
 
     /** Returns the text with which a server starts in place of the one that wrote this file. */

@@ -43,7 +43,7 @@ final class Preparation {
 
     private static void prepare(Path dir, Start start, ClusterMode mode, Contents contents, AofManifest manifest)
             throws IOException, VolumeRefusal, Damage {
-        CommandScan.Result scan = CommandScan.of(manifest.increments());
+        CommandScan.Result scan = CommandScan.of(manifest.increments(), (_, _) -> {});
         // An earlier release, which took a hole for a torn end, may have read the volume.
         if (!scan.holes().isEmpty() && scan.tornBytes() != start.tornBytes()) {
             throw new VolumeRefusal(Start.OUTDATED);

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.mover.volume;
 
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.volume.Start;
+import com.gomomento.valkey.operator.core.volume.SyncPoint;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,6 +18,7 @@ import java.util.Optional;
  *
  * <pre>
  * read    DATA_DIR RESULT_FILE                    leaves the text of a Reading in RESULT_FILE
+ *         [SYNC_POINT]                            the text of the volume's SyncPoint, from which the growth is counted
  * prepare DATA_DIR RESULT_FILE START_FILE MODE    START_FILE has the text of a Start; MODE is CLUSTER or STANDALONE
  *         [USERS_FILE LOAD_USERS_FILE]            also writes the ACL file for the load, see {@link UsersForLoad}
  * </pre>
@@ -27,7 +29,7 @@ public final class VolumeMain {
     static final int LONGEST_RESULT = 4096;
 
     private static final String USAGE =
-            "the arguments must be 'read DATA_DIR RESULT_FILE' or 'prepare DATA_DIR RESULT_FILE START_FILE CLUSTER|STANDALONE [USERS_FILE LOAD_USERS_FILE]'";
+            "the arguments must be 'read DATA_DIR RESULT_FILE [SYNC_POINT]' or 'prepare DATA_DIR RESULT_FILE START_FILE CLUSTER|STANDALONE [USERS_FILE LOAD_USERS_FILE]'";
 
     private VolumeMain() {}
 
@@ -66,8 +68,11 @@ public final class VolumeMain {
     }
 
     private static String command(String[] arguments) throws IOException, VolumeRefusal {
-        if (arguments.length == 3 && arguments[0].equals("read")) {
-            String text = new Contents(Path.of(arguments[1])).read().text();
+        if ((arguments.length == 3 || arguments.length == 4) && arguments[0].equals("read")) {
+            Optional<SyncPoint> point = SyncPoint.parse(arguments.length == 4 ? arguments[3] : "");
+            String text = new Contents(Path.of(arguments[1]))
+                    .read(point.map(SyncPoint::primary))
+                    .text();
             if (text.getBytes(StandardCharsets.UTF_8).length > LONGEST_RESULT) {
                 // To leave some out would lose the keys that have moved.
                 throw new VolumeRefusal(

@@ -24,9 +24,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -155,24 +153,6 @@ class ReadTest {
             assertThat(reading.nodes()).isEmpty();
             assertThat(reading.state()).isEqualTo(State.COMPLETE);
         }
-    }
-
-    @Test
-    void aSuccessorTellsWhenItLastHeardEachPrimaryWithoutSlots() throws IOException {
-        String answering = "c".repeat(40);
-        disk.with(
-                "nodes.conf",
-                ME + " :0@0 myself,master - 0 0 9 connected 0-99\n"
-                        + PEER + " :0@0 master,fail - 1800000000900 1799999999000 7 disconnected\n"
-                        + answering + " :0@0 master - 0 1799999999000 0 connected\n"
-                        + "d".repeat(40) + " :0@0 slave " + ME + " 5 0 9 connected\n"
-                        + "e".repeat(40) + " :0@0 master - 5 0 8 connected 100-200\n" + VARS);
-        Instant saved = Instant.ofEpochSecond(1_800_000_020);
-        Files.setLastModifiedTime(disk.path("nodes.conf"), FileTime.from(saved));
-
-        assertThat(disk.read().nodes().orElseThrow().lastContacts())
-                .isEqualTo(
-                        Map.of(new NodeId(PEER), Instant.ofEpochSecond(1_800_000_000), new NodeId(answering), saved));
     }
 
     @Test

@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,10 +66,10 @@ public record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
         return all().stream().map(claim -> claim.getMetadata().getName()).collect(Collectors.toSet());
     }
 
-    /** Waits until the cluster has settled, and no claim is left that no pod uses. */
+    /** Waits until the cluster has settled, and each claim that no pod uses waits for its time. */
     void settled() {
         scenario.check(cluster).settled(LIMIT);
-        awaitNoneUnused();
+        awaitUnusedJudged();
     }
 
     /** Like {@link #settled}, for a cluster of either mode, and by its own word. */
@@ -77,13 +79,41 @@ public record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
             problems.addAll(scenario.check(cluster).count());
             return problems;
         });
-        awaitNoneUnused();
+        awaitUnusedJudged();
     }
 
+    /** Returns a field of each line of {@code status.unusedVolumes} that has it, by the name of the claim. */
+    public Map<String, String> unused(String field) {
+        String pairs = scenario.bench()
+                .kubectl()
+                .run(
+                        "get",
+                        "valkeycluster",
+                        cluster.name(),
+                        "-n",
+                        cluster.namespace(),
+                        "-o",
+                        "jsonpath={range .status.unusedVolumes[*]}{.name}={." + field + "},{end}");
+        return Stream.of(pairs.strip().split(",", -1))
+                .map(pair -> pair.split("=", -1))
+                .filter(pair -> pair.length == 2 && !pair[1].isEmpty())
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+    }
+
+    /** Waits until the status says of each unused claim when it goes. */
+    void awaitUnusedJudged() {
+        awaitNoneUnusedBut(() -> unused("expiresAt").keySet());
+    }
+
+    /** Planned changes leave no claim behind. */
     void awaitNoneUnused() {
+        awaitNoneUnusedBut(Set::of);
+    }
+
+    private void awaitNoneUnusedBut(Supplier<Set<String>> kept) {
         Patience.untilNone(LIMIT, "unused claims to be deleted", () -> {
-            Set<String> used =
-                    cluster.pods().stream().flatMap(pod -> of(pod).stream()).collect(Collectors.toSet());
+            Set<String> used = new HashSet<>(kept.get());
+            cluster.pods().forEach(pod -> of(pod).ifPresent(used::add));
             return all().stream()
                     .map(PersistentVolumeClaim::getMetadata)
                     .filter(claim -> !used.contains(claim.getName()))

@@ -184,7 +184,7 @@ class VolumesIT {
     }
 
     @Test
-    void aStandaloneClusterGetsVolumesGrowsThemAndGivesThemUp(Scenario scenario) throws IOException {
+    void aStandaloneClusterGetsVolumesGrowsThemAndKeepsThemWithoutStorage(Scenario scenario) throws IOException {
         Standalone jobs = Standalone.formed(scenario, scenario.plainConfig(), 1);
         ValkeyClusterHandle cluster = jobs.cluster();
         Claims claims = new Claims(scenario, cluster);
@@ -199,20 +199,27 @@ class VolumesIT {
         claims.killAll();
         jobs.settled();
         jobs.awaitKey("replicas", "second");
+        claims.awaitUnusedJudged();
+        Set<String> crashed = claims.unused("expiresAt").keySet();
 
         pods = cluster.podNames();
         cluster.patch(Map.of("storage", Map.of("size", "300Mi")));
         jobs.replaced(pods);
-        claims.awaitNoneUnused();
+        claims.awaitUnusedJudged();
         assertThat(claims.all())
+                .filteredOn(claim -> !crashed.contains(claim.getMetadata().getName()))
                 .hasSize(2)
                 .allSatisfy(claim ->
                         assertThat(claim.getStatus().getCapacity()).containsEntry("storage", new Quantity("300Mi")));
 
         pods = cluster.podNames();
+        Set<String> before = claims.names();
         cluster.patch(Collections.singletonMap("storage", null));
         jobs.replaced(pods);
-        Patience.until(LIMIT, "the claims to be deleted", () -> claims.all().isEmpty());
+        Patience.until(
+                LIMIT, "the list", () -> claims.unused("lostWrites").keySet().equals(before));
+        assertThat(claims.unused("expiresAt")).isEmpty();
+        assertThat(claims.names()).isEqualTo(before);
         jobs.awaitKey("primary", "first");
         assertThat(claims.condition("DataLost")).isEmpty();
     }

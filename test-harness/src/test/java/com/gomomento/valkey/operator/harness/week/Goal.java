@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +48,10 @@ record Goal(Tenant tenant) {
         }
         Set<String> kept = claims().kept().stream()
                 .map(claim -> claim.getMetadata().getName())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        // Without spec.storage, no time runs.
+        kept.addAll(claims().unused(shape.has(Feature.VOLUMES) ? "expiresAt" : "lostWrites")
+                .keySet());
         List<PersistentVolumeClaim> claims = claims().all().stream()
                 .filter(claim -> !kept.contains(claim.getMetadata().getName()))
                 .toList();

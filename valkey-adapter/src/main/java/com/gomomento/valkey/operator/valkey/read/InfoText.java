@@ -128,7 +128,15 @@ public final class InfoText {
                 next > 0 ? streamId("master_replid2").orElse("") : "",
                 Math.max(0, next - 1),
                 next > 0 && orZero("repl_backlog_first_byte_offset") <= next,
+                awaitsStream(),
                 orZero("sync_partial_err")));
+    }
+
+    /** A full sync empties the replica's backlog. The primary begins to send at the replica's next acknowledgement, which comes each second. */
+    private boolean awaitsStream() throws MalformedReply {
+        return find("master_link_status").equals(Optional.of("up"))
+                && find("repl_backlog_histlen").equals(Optional.of("0"))
+                && age("master_last_io_seconds_ago") <= 2;
     }
 
     private Optional<String> streamId(String name) {
@@ -143,7 +151,7 @@ public final class InfoText {
         return orZero("aof_enabled") == 0
                 ? Optional.empty()
                 : Optional.of(new AppendOnlyFile(
-                        orZero("aof_current_size"),
+                        orZero("aof_current_size") + orZero("aof_buffer_length"),
                         orZero("aof_base_size"),
                         orZero("aof_rewrite_in_progress") != 0 || orZero("aof_rewrite_scheduled") != 0,
                         !text("aof_last_bgrewrite_status").equals("ok"),

@@ -10,7 +10,6 @@ import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.MemberBelief.Health;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,9 +33,8 @@ import java.util.regex.Pattern;
  *
  * @param self the node that answered
  * @param view all lines, including the node's own
- * @param unansweredPings the ping-sent of each node that is disconnected, or flagged {@code fail?} or {@code fail}
  */
-public record NodesTable(NodeId self, Beliefs view, Map<NodeId, Instant> unansweredPings) {
+public record NodesTable(NodeId self, Beliefs view) {
 
     private static final int FIXED_FIELDS = 8;
     private static final Pattern FLAG = Pattern.compile("[a-z_-]+\\??");
@@ -82,7 +80,7 @@ public record NodesTable(NodeId self, Beliefs view, Map<NodeId, Instant> unanswe
         }
         Set<Line> lines = new HashSet<>();
         List<String> selves = new ArrayList<>();
-        Map<NodeId, Instant> unanswered = new TreeMap<>();
+
         for (String raw : text.lines().toList()) {
             List<String> fields = new ArrayList<>(List.of(raw.split(" ", -1)));
             if (fields.size() < FIXED_FIELDS) {
@@ -92,7 +90,7 @@ public record NodesTable(NodeId self, Beliefs view, Map<NodeId, Instant> unanswe
             if (!Check.isDigits(times.getFirst(), MOST_DIGITS) || !Check.isDigits(times.getLast(), MOST_DIGITS)) {
                 throw new MalformedReply("CLUSTER NODES has a line without its two times", raw);
             }
-            String pingSent = times.getFirst();
+
             times.clear();
             List<String> flags = new ArrayList<>(List.of(fields.get(2).split(",", -1)));
             if (flags.remove("myself")) {
@@ -103,11 +101,6 @@ public record NodesTable(NodeId self, Beliefs view, Map<NodeId, Instant> unanswe
             if (!lines.add(line)) {
                 throw new MalformedReply("CLUSTER NODES has a line twice", raw);
             }
-            if ((line.member.health() != Health.OK || !line.member.linkUp())
-                    && !pingSent.equals("0")
-                    && pingSent.length() < MOST_DIGITS) {
-                unanswered.put(line.member.id(), Instant.ofEpochMilli(Long.parseLong(pingSent)));
-            }
         }
         if (selves.size() != 1) {
             throw new MalformedReply(
@@ -117,7 +110,7 @@ public record NodesTable(NodeId self, Beliefs view, Map<NodeId, Instant> unanswe
         if (view == null) {
             view = known.views.merge(lines, view(lines), (first, _) -> first);
         }
-        return new NodesTable(new NodeId(selves.getFirst()), view, unanswered);
+        return new NodesTable(new NodeId(selves.getFirst()), view);
     }
 
     private static Line line(List<String> fields, Known known) throws MalformedReply {

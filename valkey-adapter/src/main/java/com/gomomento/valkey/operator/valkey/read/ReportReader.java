@@ -174,7 +174,7 @@ public final class ReportReader {
                         : MigrationsReader.read(migrations),
                 info.memory(),
                 directives,
-                all.load(directives, table.unansweredPings()));
+                all.load(directives));
     }
 
     static Role role(InfoText info) throws MalformedReply {

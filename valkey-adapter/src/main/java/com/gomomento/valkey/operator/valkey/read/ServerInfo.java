@@ -1,11 +1,9 @@
 package com.gomomento.valkey.operator.valkey.read;
 
 import com.gomomento.valkey.operator.core.model.Check;
-import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.observe.LoadedModules;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -45,17 +43,14 @@ record ServerInfo(InfoText fields, Optional<LoadedModules> modules) {
     }
 
     /** The server's recent load, with its modules. {@code directives} are those that it has reported. */
-    NodeReport.Load load(Map<String, String> directives, Map<NodeId, Instant> unansweredPings) throws MalformedReply {
+    NodeReport.Load load(Map<String, String> directives) throws MalformedReply {
         NodeReport.Load load = fields.load();
         return new NodeReport.Load(
                 load.changes(),
                 load.commandsPerSecond(),
                 load.bytesPerSecond(),
                 load.fork(),
-                load.details()
-                        .withModules(modules)
-                        .withPingOverdueSeconds(pingOverdueSeconds(directives))
-                        .withUnansweredPings(unansweredPings));
+                load.details().withModules(modules).withPingOverdueSeconds(pingOverdueSeconds(directives)));
     }
 
     private long pingOverdueSeconds(Map<String, String> directives) throws MalformedReply {

@@ -10,7 +10,6 @@ import com.gomomento.valkey.operator.core.observe.StandaloneReport;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.valkey.wire.Reply;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -78,7 +77,7 @@ public final class StandaloneReader {
         boolean replica = ReportReader.role(info) == Role.REPLICA;
         String note = directives.getOrDefault(NOTE, "");
         String period = directives.getOrDefault(ServerConfig.PING_PERIOD, "");
-        NodeReport.Load load = all.load(directives, Map.of());
+        NodeReport.Load load = all.load(directives);
         directives.keySet().retainAll(asked);
         directives.replaceAll((_, value) -> ServerObserver.kept(value));
         return new StandaloneReport.Answer(

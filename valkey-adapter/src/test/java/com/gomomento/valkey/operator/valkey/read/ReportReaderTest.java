@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.valkey.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
@@ -10,10 +9,8 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
 import com.gomomento.valkey.operator.valkey.wire.Reply;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -61,17 +58,6 @@ class ReportReaderTest {
     private static Unreachable unreachable(NodeReport report) {
         assertThat(report).isInstanceOf(Unreachable.class);
         return (Unreachable) report;
-    }
-
-    @Test
-    void reportsSinceWhenAFailedNodeHasNotAnswered() {
-        String pinged = NODES.replace("master - 0 1", "master - 1798984800123 1");
-        Reachable healthy = (Reachable) read(replies(ID, pinged, CLUSTER, INFO));
-        assertThat(healthy.load().details().unansweredPings()).isEmpty();
-
-        Reachable failed = (Reachable) read(replies(ID, pinged.replace("master", "master,fail"), CLUSTER, INFO));
-        assertThat(failed.load().details().unansweredPings())
-                .isEqualTo(Map.of(new NodeId(PRIMARY), Instant.ofEpochMilli(1_798_984_800_123L)));
     }
 
     @Test

@@ -13,8 +13,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
@@ -42,14 +40,7 @@ final class TableGenerator {
         for (int i = 0; i < ids.size(); i++) {
             members.put(ids.get(i), member(ids, ids.get(i), i == 0, shares.get(i)));
         }
-        Map<NodeId, Instant> unanswered = new TreeMap<>();
-        for (NodeId id : ids.subList(1, ids.size())) {
-            MemberBelief peer = Objects.requireNonNull(members.get(id));
-            if (peer.health() != MemberBelief.Health.OK || !peer.linkUp()) {
-                unanswered.put(id, PING_SENT);
-            }
-        }
-        return new NodesTable(ids.getFirst(), new Beliefs(members), unanswered);
+        return new NodesTable(ids.getFirst(), new Beliefs(members));
     }
 
     private MemberBelief member(List<NodeId> all, NodeId id, boolean self, SlotSet slots) {

@@ -4,7 +4,9 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.volume.Finding;
 import com.gomomento.valkey.operator.core.volume.Position;
+import com.gomomento.valkey.operator.core.volume.UnusedTime;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
@@ -22,6 +24,7 @@ public final class Volumes {
 
     private final VolumeView view;
     private final SortedMap<String, VolumeReader> readers;
+    private final List<Volume> all = new ArrayList<>();
     private final List<Volume> own = new ArrayList<>();
     private final List<Volume> left = new ArrayList<>();
     private final Map<String, Member> users = new HashMap<>();
@@ -37,7 +40,11 @@ public final class Volumes {
         Map<String, Volume> byNotedMember = new HashMap<>();
         for (Volume volume : view.volumes().values()) {
             if (VolumeNotes.text(volume, VolumeNotes.CLUSTER).equals(clusterUid)) {
-                own.add(volume);
+                all.add(volume);
+                if (!VolumeNotes.has(volume, UnusedTime.ANNOTATION)
+                        || Finding.of(volume).isEmpty()) {
+                    own.add(volume);
+                }
                 byNotedMember.put(VolumeNotes.text(volume, VolumeNotes.MEMBER), volume);
             } else if (volume.owner().isEmpty()
                     && !volume.terminating()
@@ -61,6 +68,11 @@ public final class Volumes {
     }
 
     /** Returns the volumes that this cluster has made or taken over, by name. */
+    public List<Volume> all() {
+        return all;
+    }
+
+    /** Returns {@link #all} but the volumes that only wait for their time. Other volumes have newer data, so no decision rests on those. */
     public List<Volume> own() {
         return own;
     }
@@ -104,7 +116,7 @@ public final class Volumes {
 
     /** True if the cluster has taken over the volumes of a deleted one. Then it has had data from its first moment. */
     public boolean areInherited() {
-        return own.stream().anyMatch(volume -> VolumeNotes.has(volume, VolumeNotes.LEFT_BY));
+        return all.stream().anyMatch(volume -> VolumeNotes.has(volume, VolumeNotes.LEFT_BY));
     }
 
     /** Returns the slots whose data the operator has seen on a volume. */
@@ -118,7 +130,7 @@ public final class Volumes {
 
     /** Returns the highest epoch that is noted on a volume; 0 if none is. A new primary needs a higher one, or an old volume would outrank its own. */
     public long highestEpoch() {
-        return own.stream()
+        return all.stream()
                 .flatMap(volume -> VolumeNotes.position(volume).stream())
                 .mapToLong(Position::epoch)
                 .max()

@@ -27,6 +27,11 @@ public final class Quotas {
         return OF_POD.matcher(refusal.reason()).find();
     }
 
+    /** True if a quota has refused the claim of a new pod. */
+    public static boolean lackRoomForClaim(Ledger.Refusal refusal) {
+        return refusal.reason().contains("exceeded quota") && !lackRoomForPod(refusal);
+    }
+
     /** True if the quota that has refused a pod also counts pods that have ended. */
     public static boolean countEndedPods(Ledger.Refusal refusal) {
         return refusal.reason().contains("count/pods");

@@ -1,10 +1,13 @@
 package com.gomomento.valkey.operator.core.plan.rule;
 
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.volume.UnusedVolume;
 import com.gomomento.valkey.operator.core.volume.Volume;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +19,7 @@ public final class VolumeDraft {
 
     private final Set<ShardId> recovering = new HashSet<>();
     private final Map<String, SortedMap<String, String>> notes = new HashMap<>();
+    private final List<UnusedVolume> kept = new ArrayList<>();
     private boolean inherits;
     private boolean moveWaits;
     private boolean roomKept;
@@ -62,6 +66,15 @@ public final class VolumeDraft {
 
     public boolean doesMoveWaitForFsync() {
         return moveWaits;
+    }
+
+    /** RetireVolumesRule notes that an unused volume stays. NextStatus lists it. */
+    public void keep(UnusedVolume volume) {
+        kept.add(volume);
+    }
+
+    public List<UnusedVolume> kept() {
+        return List.copyOf(kept);
     }
 
     /** Any rule before VolumeNotesRule may ask for an annotation. That rule writes them all, because each write needs the version that was seen. */

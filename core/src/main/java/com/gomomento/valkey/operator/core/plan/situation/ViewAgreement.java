@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.MemberBelief.Health;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
+import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.View;
@@ -106,7 +107,7 @@ public final class ViewAgreement {
         Optional<NodeId> id = member.answer().map(Reachable::id);
         boolean isOwner = member.is(owner);
         return id.isPresent()
-                && (isOwner || (member.inSync() && !member.awaitsDisk()))
+                && (isOwner || (member.inSync() && !member.awaitsDisk() && !awaitsStream(member)))
                 && situation.connected().stream()
                         .allMatch(view -> view.beliefs()
                                 .of(id.get())
@@ -114,6 +115,14 @@ public final class ViewAgreement {
                                         && belief.role() == (isOwner ? Role.PRIMARY : Role.REPLICA)
                                         && (isOwner || belief.primary().equals(owner.nodeId())))
                                 .isPresent());
+    }
+
+    /** True if a replica has its copy, but new writes may not reach it yet. */
+    private static boolean awaitsStream(Member member) {
+        return member.answer()
+                .flatMap(answer -> answer.load().details().history())
+                .filter(ReplicationHistory::awaitsStream)
+                .isPresent();
     }
 
     /**
@@ -198,7 +207,7 @@ public final class ViewAgreement {
         if (member.inSync() && member.awaitsDisk()) {
             return member.name() + " has written its append-only file";
         }
-        return member.is(lead) || member.inSync()
+        return member.is(lead) || (member.inSync() && !awaitsStream(member))
                 ? "all pods know " + member.name() + " as a "
                         + (member.is(lead) ? "primary" : "replica of " + lead.name())
                 : member.name() + " is in sync";

@@ -79,6 +79,7 @@ public final class NextStatus {
                                 .binding()
                                 .map(_ -> Password.bindingSecret(
                                         situation.metadata().key())))
+                        .withUnusedVolumes(draft.volumes().kept())
                         .withBackup(backup)
                         .withFill(draft.fill().next())
                         .withRestoreRequest(draft.fill().request()));

@@ -22,10 +22,13 @@ import java.util.Optional;
  */
 record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Position> position) {
 
-    /** Orders volumes that were read, the best last. An outdated volume has an epoch that is newer than its data, so the state comes first. */
+    /**
+     * Orders volumes that were read, the best last. An outdated volume has an epoch that is newer than its data, so the state comes first. A
+     * note outranks an epoch only where the files have none.
+     */
     static final Comparator<CandidateVolume> BY_DATA = Comparator.comparing(
                     (CandidateVolume candidate) -> candidate.state().orElseThrow())
-            .thenComparing(candidate -> !candidate.isSuperseded())
+            .thenComparing(candidate -> candidate.nodes().isPresent() || !candidate.isSuperseded())
             .thenComparingLong(CandidateVolume::epoch)
             .thenComparing(CandidateVolume::led)
             .thenComparing(candidate -> candidate.reading().orElseThrow().writtenAt())
@@ -96,7 +99,17 @@ record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Positi
     }
 
     boolean isSuperseded() {
-        return VolumeNotes.standing(volume) == VolumeNotes.Standing.SUPERSEDED;
+        return VolumeNotes.standing(volume) == VolumeNotes.Standing.SUPERSEDED && !outgrewItsNote();
+    }
+
+    /** True if its server was promoted after the operator had called it superseded. A server can outlive its pod. */
+    boolean outgrewItsNote() {
+        return VolumeNotes.standing(volume) == VolumeNotes.Standing.SUPERSEDED
+                && led()
+                && !slots().isEmpty()
+                && VolumeNotes.position(volume)
+                        .filter(noted -> noted.epoch() >= epoch())
+                        .isEmpty();
     }
 
     /** True if its server was a primary. */

@@ -194,7 +194,7 @@ public final class ImageTrialRule implements Rule.Repair {
     /** One claim is enough. Older notes are overwritten, so that none counts again when that claim goes. */
     private static void note(ImageTrial trial, Situation situation, Draft draft) {
         Optional<Volume> first = inUse(situation).stream().findFirst();
-        situation.cluster().volumes().own().stream()
+        situation.cluster().volumes().all().stream()
                 .filter(volume -> first.equals(Optional.of(volume)) || VolumeNotes.has(volume, ImageTrial.ANNOTATION))
                 .forEach(volume -> draft.volumes()
                         .note(

@@ -78,7 +78,7 @@ public final class InheritanceRule implements Rule.Repair {
         }
         boolean blank = situation.members().isEmpty()
                 && Filling.of(situation).isEmpty()
-                && volumes.own().stream().allMatch(volume -> VolumeNotes.has(volume, VolumeNotes.LEFT_BY));
+                && volumes.all().stream().allMatch(volume -> VolumeNotes.has(volume, VolumeNotes.LEFT_BY));
         if (!blank || situation.spec().storage().isEmpty()) {
             draft.advise("a deleted cluster of this name has left PersistentVolumeClaim " + named(left)
                     + ", which this cluster does not use; delete what you no longer need");
@@ -108,7 +108,7 @@ public final class InheritanceRule implements Rule.Repair {
 
     /** Writes the ancestry on each volume. Only volumes outlive a deleted cluster, so the next cluster learns from them which backups apply. */
     private static void noteAncestry(Situation situation, Draft draft) {
-        List<Volume> own = situation.cluster().volumes().own();
+        List<Volume> own = situation.cluster().volumes().all();
         if (!own.isEmpty() && !Filling.isNew(situation)) {
             Ancestry data = DataHistory.ancestry(situation);
             String ancestry = data.text();
@@ -167,7 +167,7 @@ public final class InheritanceRule implements Rule.Repair {
     private static Optional<String> refusal(List<Volume> left, Situation situation) {
         long clusters = Stream.concat(
                         left.stream().map(InheritanceRule::formerCluster),
-                        situation.cluster().volumes().own().stream()
+                        situation.cluster().volumes().all().stream()
                                 .map(volume -> VolumeNotes.text(volume, VolumeNotes.LEFT_BY)))
                 .distinct()
                 .filter(Predicate.not(succeeded(left)::contains))
@@ -192,7 +192,7 @@ public final class InheritanceRule implements Rule.Repair {
      */
     private static Optional<String> question(List<Volume> left, Situation situation) {
         ClusterMetadata cluster = situation.metadata();
-        boolean continues = !situation.cluster().volumes().own().isEmpty()
+        boolean continues = !situation.cluster().volumes().all().isEmpty()
                 || left.stream()
                         .anyMatch(volume -> VolumeNotes.has(volume, OLD_BOOTSTRAP)
                                 && VolumeNotes.text(volume, OLD_BOOTSTRAP).equals(bootstrap(situation)))

@@ -65,7 +65,7 @@ public final class RecoveryRule implements Rule.Repair {
                                         !RoomForRecovery.mustDropReading(candidate, outage, promotions, situation)))
                         .filter(candidate -> !skipped.has(candidate.volume()))
                         .toList(),
-                outages.isEmpty() ? DoubtfulVolumes.read(skipped, situation, draft) : Set.of(),
+                outages.isEmpty() ? Findings.read(skipped, situation, draft) : Set.of(),
                 situation,
                 draft);
         Rejoin.endSurplus(outages, situation, draft);
@@ -116,7 +116,7 @@ public final class RecoveryRule implements Rule.Repair {
     /** True if this reading is worth a wait. A takeover may lack its note, so a reading under way counts even if a primary's volume was read. */
     private static boolean isWorthAWait(CandidateVolume unread, Outage outage, Situation situation) {
         return outage.best().filter(CandidateVolume::isOfPrimary).isEmpty()
-                || (!unread.isSuperseded() && VolumeReaders.isOnItsWay(unread.volume(), situation));
+                || VolumeReaders.isOnItsWay(unread.volume(), situation);
     }
 
     private static void start(
@@ -145,7 +145,7 @@ public final class RecoveryRule implements Rule.Repair {
                                     + start.volume() + ": what was written to the shard after " + start.writtenAt()
                                     + " is gone");
                 }
-                DoubtfulVolumes.noteStart(best, outage, situation, draft);
+                Findings.noteStart(best, outage, situation, draft);
                 best.nodes().ifPresent(nodes -> noteNodesConf(best, nodes, situation, draft));
                 StrayVolumes.noteSlotsLeft(outage, start, draft);
                 LastPod.noteReader(best.volume(), situation, draft);
@@ -168,6 +168,9 @@ public final class RecoveryRule implements Rule.Repair {
         // cut may leave nodes.conf unreadable. With the old note, this volume would then rank below that of the old
         // primary, and the shard would start from older data.
         draft.volumes().note(best.volume(), VolumeNotes.POSITION, VolumeNotes.text(nodes.position()));
+        if (best.outgrewItsNote()) {
+            draft.volumes().note(best.volume(), VolumeNotes.STANDING, VolumeNotes.Standing.CURRENT.name());
+        }
     }
 
     /** True unless the volume is that of the shard's last primary. */

@@ -1,7 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
-import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
@@ -14,25 +12,29 @@ import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.UnwrittenVolumes;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
+import com.gomomento.valkey.operator.core.volume.Finding;
 import com.gomomento.valkey.operator.core.volume.Position;
+import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.Storage;
+import com.gomomento.valkey.operator.core.volume.UnusedTime;
+import com.gomomento.valkey.operator.core.volume.UnusedVolume;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Gap: no member uses a volume any more.
  *
- * <p>Action: delete it. The newest such volume of a shard stays until a replica has the shard's data on its disk again. If its server has
- * run out of sight, the volume stays until it has been read. If it then has writes that the cluster lacks, skip it and report them.
- * It also stays while slots are not served. If they come back empty, skip each unused volume that may have their keys.
+ * <p>Action: delete it at once if it has a receipt. Keep any other for {@code keepUnusedSeconds}, or until {@link RoomForClaims} needs its room.
+ * If it likely has writes that the cluster lacks, skip it and report them. If slots come back empty, skip each volume that may have their keys.
  *
- * <p>Evidence: the shard's primary serves, has a higher epoch, and has its data on its disk. If the shard has no slots, other shards serve
- * them all. A volume that the user has skipped is never deleted. One of the {@link UnwrittenVolumes} stays for the next try.
+ * <p>Evidence: all slots are served. The shard's primary has a higher epoch, and it and a replica have its data on their disks. If the shard
+ * has no slots, all other primaries have. A skipped volume is never deleted. One of the {@link UnwrittenVolumes} stays for the next try.
  *
  * <p>Guard: the volume has not changed, and these primaries still own slots.
  *
@@ -40,39 +42,77 @@ import java.util.TreeMap;
  */
 public final class RetireVolumesRule implements Rule.Repair {
 
+    /** A cluster at rest gets a plan at least this often. Shorter steps of an {@link UnusedTime} need a poll. */
+    private static final Duration LONGEST_REST = Duration.ofMinutes(3);
+
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    private static final String WITHOUT_STORAGE =
+            "the cluster has no spec.storage any more, and keeps the volumes in status.unusedVolumes; delete those PersistentVolumeClaims when you no longer need them";
+
     @Override
     public void apply(Situation situation, Draft draft) {
         Volumes volumes = situation.cluster().volumes();
         situation.cluster().kubernetes().volumes().volumes().values().stream()
                 .filter(volume -> wasLeftUnused(volume, situation))
                 .forEach(volume -> draft.actIfAllowed(new VolumeAction.Delete(volume, List.of())));
-        if (volumes.own().isEmpty() || draft.volumes().recovers()) {
+        List<Volume> unused = volumes.all().stream()
+                .filter(volume -> !volume.terminating()
+                        && volume.stranger().isEmpty()
+                        && !UnwrittenVolumes.awaitsNextTry(volume, situation)
+                        && volumes.user(volume)
+                                .filter(user -> mayWrite(user, situation))
+                                .isEmpty())
+                .toList();
+        if (unused.isEmpty()) {
             return;
         }
         SkippedVolumes skipped = new SkippedVolumes(situation);
-        SortedMap<ShardId, List<Volume>> unused = new TreeMap<>();
-        for (Volume volume : volumes.own()) {
-            if (volume.terminating()
-                    || volume.stranger().isPresent()
-                    || UnwrittenVolumes.awaitsNextTry(volume, situation)
-                    || volumes.user(volume)
-                            .filter(user -> mayWrite(user, situation))
-                            .isPresent()) {
-                continue;
-            }
-            if (skipped.has(volume)) {
+        List<Volume> unneeded = new ArrayList<>();
+        List<Volume> blocking = new ArrayList<>();
+        for (Volume volume : unused) {
+            Optional<Instant> end = Optional.empty();
+            if (draft.volumes().recovers()) {
+                draft.waitUntil("all slots are served");
+            } else if (skipped.has(volume)) {
+                blocking.add(volume);
                 draft.advise(
                         "the skipped volume " + volume.name()
                                 + " may have data that the cluster lacks; delete that PersistentVolumeClaim when you no longer need it");
             } else if (mayHaveKeysOf(draft.fill().lost(), volume, situation)) {
                 // It may have the last copies of keys whose slots come back empty.
                 SkippedVolumes.note(volume, draft);
-            } else {
-                unused.computeIfAbsent(volume.shard(), _ -> new ArrayList<>()).add(volume);
+            } else if (!isReplaced(volume, situation, draft)) {
+                blocking.add(volume);
+            } else if (hasNoLoss(volume, situation, draft) && !isLastResort(volume, unused, situation, draft)) {
+                unneeded.add(volume);
+                end = retire(volume, situation, draft);
+                if (Finding.of(volume).orElse(Finding.INCONCLUSIVE) == Finding.INCONCLUSIVE) {
+                    blocking.addFirst(volume);
+                }
+            } else if (Findings.isOutOfReach(volume, situation)) {
+                blocking.add(volume);
             }
+            list(volume, end, skipped, draft);
         }
-        unused.forEach((id, ofShard) ->
-                retire(situation.shards().getOrDefault(id, Shard.empty(id)), ofShard, situation, draft));
+        RoomForClaims.surplus(unneeded, situation, draft).forEach(volume -> delete(volume, situation, draft));
+        RoomForClaims.offer(blocking, situation, draft);
+    }
+
+    /** Lists a volume in the status, unless this plan deletes it. */
+    private static void list(Volume volume, Optional<Instant> end, SkippedVolumes skipped, Draft draft) {
+        UnusedVolume.Writes lost = Finding.of(volume)
+                .filter(found -> found != Finding.INCONCLUSIVE)
+                .map(_ -> UnusedVolume.Writes.NONE)
+                .orElse(UnusedVolume.Writes.UNKNOWN);
+        if (draft.actions().stream().noneMatch(action -> VolumeNotesRule.needsUnchanged(action, volume))) {
+            draft.volumes()
+                    .keep(new UnusedVolume(
+                            volume.name(),
+                            volume.shard(),
+                            skipped.has(volume) ? UnusedVolume.Writes.LIKELY : lost,
+                            end));
+        }
     }
 
     /** A volume's own slots don't rule other keys out, because the target of a move has the keys before it owns their slots. */
@@ -105,55 +145,86 @@ public final class RetireVolumesRule implements Rule.Repair {
                         .equals(situation.metadata().uid());
     }
 
-    private static void retire(Shard shard, List<Volume> unused, Situation situation, Draft draft) {
-        List<Member> witnesses = shard.owner()
-                .map(List::of)
-                .orElseGet(() ->
-                        situation.live().stream().filter(Member::ownsSlots).toList());
-        List<NodeName> names = witnesses.stream().map(Member::name).toList();
-        // After a failover, the new primary's volume may be the only other one with the shard's data. If all unused
-        // volumes were deleted now and that disk failed, too, no volume would be left to start from.
-        Optional<Volume> spare = unused.stream()
-                .filter(volume -> VolumeNotes.has(volume, VolumeNotes.COMPLETE) && needsSpare(shard, situation))
-                .max(Comparator.comparing((Volume volume) ->
-                        VolumeNotes.position(volume).map(Position::epoch).orElse(0L)));
-        for (Volume volume : unused) {
-            Optional<String> obstacle =
-                    situation.formed() ? obstacle(volume, shard, witnesses, situation) : Optional.empty();
-            if (shard.owner().filter(Member::serves).isPresent()
-                    && VolumeNotesRule.hasHigherEpoch(volume, shard.owner().get())
-                    && !StrayVolumes.isDisplaced(volume, situation)) {
-                draft.advise(
-                        "the unused volume " + volume.name()
-                                + " has a higher epoch than its shard's primary, and may have other data; delete that PersistentVolumeClaim when you no longer need it");
-            }
-            if (Doubt.isOpen(volume, situation)) {
-                // The notes on a claim say what the operator last saw. Its server may have gone on taking writes behind
-                // a network partition, or may have been elected there. By its notes the volume looks superseded all the
-                // same. If it were deleted unread, the only copy of those writes would be gone, and nothing would
-                // report it.
-                keep(volume, obstacle, situation, draft);
-            } else if (obstacle.isPresent() || spare.equals(Optional.of(volume))) {
-                draft.waitUntil(obstacle.orElse(
-                        "a replica of shard " + shard.id().index() + " has written its append-only file"));
-            } else {
-                draft.actIfAllowed(new VolumeAction.Delete(volume, names));
-            }
+    /** True if other servers have taken a volume's place. */
+    private static boolean isReplaced(Volume volume, Situation situation, Draft draft) {
+        Shard shard = shardOf(volume, situation);
+        if (shard.owner().filter(Member::serves).isPresent()
+                && VolumeNotesRule.hasHigherEpoch(volume, shard.owner().get())
+                && !StrayVolumes.isDisplaced(volume, situation)) {
+            draft.advise(
+                    "the unused volume " + volume.name()
+                            + " has a higher epoch than its shard's primary, and may have other data; delete that PersistentVolumeClaim when you no longer need it");
         }
+        Optional<String> obstacle = situation.formed() ? obstacle(volume, shard, situation) : Optional.empty();
+        obstacle.ifPresent(draft::waitUntil);
+        // A reader needs room, and a receipt holds only while the primary stays the same. So these two don't wait.
+        if (obstacle.isEmpty()
+                || LastServer.wasRetired(volume, situation)
+                || CandidateVolume.of(volume, situation).reading().isPresent()) {
+            Findings.of(volume, situation)
+                    .ifPresent(found -> draft.volumes().note(volume, Finding.ANNOTATION, found.name()));
+        }
+        return obstacle.isEmpty();
     }
 
-    /** A skipped volume never starts. So a volume with lost writes is skipped only once the shard has no more need of it. */
-    private static void keep(Volume volume, Optional<String> obstacle, Situation situation, Draft draft) {
-        if (obstacle.isPresent()) {
-            draft.waitUntil(obstacle.get());
-        } else if (!DoubtfulVolumes.hasLostWrites(volume, situation)) {
-            draft.waitUntil("volume " + volume.name() + " has been read");
-            DoubtfulVolumes.trouble(volume, situation)
-                    .ifPresent(why -> draft.advise("the unused volume " + volume.name()
-                            + " may have writes that the cluster lacks, and stays until it can be read (" + why
-                            + "); to give it up: kubectl delete pvc -n "
-                            + situation.metadata().key().namespace() + " " + volume.name()));
-        } else if (Filling.replacesAllKeys(situation)) {
+    /** True if nothing shows lost writes on a volume, and no reading is about to. It reports the loss if there is one. */
+    private static boolean hasNoLoss(Volume volume, Situation situation, Draft draft) {
+        if (Findings.of(volume, situation).isPresent()) {
+            return true;
+        }
+        Optional<Reading> files = CandidateVolume.of(volume, situation).reading();
+        files.ifPresentOrElse(
+                read -> report(volume, read, situation, draft),
+                () -> draft.waitUntil("volume " + volume.name() + " has been read"));
+        return files.isEmpty() && Findings.isOutOfReach(volume, situation) && !Findings.isDoubtful(volume);
+    }
+
+    /** True if the shard would have to start from this volume after one more fault. */
+    private static boolean isLastResort(Volume volume, List<Volume> unused, Situation situation, Draft draft) {
+        if (situation.spec().storage().isEmpty() && VolumeNotesRule.hadData(volume)) {
+            if (!draft.advice().contains(WITHOUT_STORAGE)) {
+                draft.advise(WITHOUT_STORAGE);
+            }
+            return true;
+        }
+        // After a failover, the new primary's volume may be the only other one with the shard's data.
+        Shard shard = shardOf(volume, situation);
+        boolean isSpare = needsSpare(shard, situation)
+                && unused.stream()
+                        .filter(other ->
+                                other.shard().equals(shard.id()) && VolumeNotes.has(other, VolumeNotes.COMPLETE))
+                        .filter(situation.cluster().volumes().own()::contains)
+                        .max(Comparator.comparing(other ->
+                                VolumeNotes.position(other).map(Position::epoch).orElse(0L)))
+                        .equals(Optional.of(volume));
+        if (isSpare) {
+            draft.waitUntil("a replica of shard " + shard.id().index() + " has written its append-only file");
+        }
+        return isSpare;
+    }
+
+    /** Deletes a volume that has a receipt, or whose time is up. Returns when that is, while the time runs. */
+    private static Optional<Instant> retire(Volume volume, Situation situation, Draft draft) {
+        Finding finding = Findings.of(volume, situation).orElse(Finding.INCONCLUSIVE);
+        Duration keep = situation.spec().storage().map(Storage::keepUnused).orElse(Storage.KEEP_UNUSED);
+        UnusedTime time = UnusedTime.of(volume)
+                .map(noted -> noted.next(situation.now(), keep))
+                .orElseGet(() -> UnusedTime.begin(situation.now()));
+        if (finding == Finding.RETIRED
+                || (finding == Finding.REPLICA && !VolumeNotesRule.hadData(volume))
+                || !time.end(keep).isAfter(situation.now())) {
+            delete(volume, situation, draft);
+            return Optional.empty();
+        }
+        draft.volumes().note(volume, UnusedTime.ANNOTATION, time.text());
+        if (UnusedTime.step(keep).compareTo(LONGEST_REST) < 0) {
+            draft.wakeWithin(POLL);
+        }
+        return situation.spec().paused() ? Optional.empty() : Optional.of(time.end(keep));
+    }
+
+    private static void report(Volume volume, Reading files, Situation situation, Draft draft) {
+        if (Filling.replacesAllKeys(situation)) {
             // The status takes no new loss meanwhile, and a volume is reported only in the step that skips it.
             draft.waitUntil("the cluster is open to clients");
         } else if (!situation.spec().paused()) {
@@ -161,13 +232,29 @@ public final class RetireVolumesRule implements Rule.Repair {
             SkippedVolumes.note(volume, draft);
             draft.losses()
                     .noteWrites("shard " + volume.shard().index() + " may lack writes that pod "
-                            + VolumeNotes.text(volume, VolumeNotes.MEMBER) + " acknowledged until "
-                            + CandidateVolume.of(volume, situation)
-                                    .reading()
-                                    .orElseThrow()
-                                    .writtenAt()
+                            + VolumeNotes.text(volume, VolumeNotes.MEMBER) + " acknowledged until " + files.writtenAt()
                             + ", so volume " + volume.name() + " is kept");
         }
+    }
+
+    private static void delete(Volume volume, Situation situation, Draft draft) {
+        if (draft.actions().stream().noneMatch(action -> VolumeNotesRule.needsUnchanged(action, volume))) {
+            List<Member> witnesses = witnesses(shardOf(volume, situation), situation);
+            draft.actIfAllowed(new VolumeAction.Delete(
+                    volume, witnesses.stream().map(Member::name).toList()));
+        }
+    }
+
+    private static Shard shardOf(Volume volume, Situation situation) {
+        return situation.shards().getOrDefault(volume.shard(), Shard.empty(volume.shard()));
+    }
+
+    /** Returns the primaries that serve the slots of a shard's volumes now. */
+    private static List<Member> witnesses(Shard shard, Situation situation) {
+        return shard.owner()
+                .map(List::of)
+                .orElseGet(() ->
+                        situation.live().stream().filter(Member::ownsSlots).toList());
     }
 
     /** True if the shard lacks its second copy on a disk. False while a pod can't start, because it may need the storage of the old volume. */
@@ -183,20 +270,19 @@ public final class RetireVolumesRule implements Rule.Repair {
                 && shard.standing().stream().noneMatch(situation::blocked);
     }
 
-    private static Optional<String> obstacle(Volume volume, Shard shard, List<Member> witnesses, Situation situation) {
+    private static Optional<String> obstacle(Volume volume, Shard shard, Situation situation) {
+        List<Member> witnesses = witnesses(shard, situation);
         if (!situation.hasQuorum() || !witnesses.stream().allMatch(Member::serves)) {
             return Optional.of(situation.quorum());
         }
-        if (shard.owner().isEmpty()) {
-            boolean drained = situation.cluster().servedSlots().equals(SlotSet.ALL)
-                    && !situation.slotsMove()
-                    && witnesses.stream().allMatch(owner -> isOnDisk(owner, volume, situation));
-            return drained ? Optional.empty() : Optional.of("other shards serve all slots");
-        }
-        if (!situation.cluster().servedSlots().equals(SlotSet.ALL)
-                && situation.members().values().stream().noneMatch(situation::blocked)) {
-            // Those slots may yet come back empty. But a pod that can't start may need the storage of this volume.
+        if (!situation.cluster().servedSlots().equals(SlotSet.ALL)) {
+            // Those slots may yet come back empty.
             return Optional.of("all slots are served");
+        }
+        if (shard.owner().isEmpty()) {
+            boolean drained =
+                    !situation.slotsMove() && witnesses.stream().allMatch(owner -> isOnDisk(owner, volume, situation));
+            return drained ? Optional.empty() : Optional.of("other shards serve all slots");
         }
         Member owner = shard.owner().get();
         if (owner.outlivesPod() && situation.cluster().volumes().user(volume).isPresent()) {

@@ -32,7 +32,7 @@ final class SkippedVolumes {
 
     SkippedVolumes(Situation situation) {
         this.situation = situation;
-        volumes = situation.cluster().volumes().own();
+        volumes = situation.cluster().volumes().all();
         value = situation.metadata().annotation(ANNOTATION).orElse("");
         names = names(value);
     }

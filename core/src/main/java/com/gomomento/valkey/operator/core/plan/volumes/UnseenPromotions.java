@@ -51,7 +51,10 @@ final class UnseenPromotions {
         return other.nodes().isEmpty()
                 && !other.isSuperseded()
                 && writtenAt(other).isAfter(writtenAt(best))
-                && (mayBeHeir(other.volume()) || wasDemotedUnseen(best) || electionHasNoKnownWinner(situation));
+                && (mayBeHeir(other.volume())
+                        || best.isSuperseded()
+                        || wasDemotedUnseen(best)
+                        || electionHasNoKnownWinner(situation));
     }
 
     /** True if the volume is marked for a promotion, or has no position note. A takeover goes ahead even if the claim can't be annotated. */

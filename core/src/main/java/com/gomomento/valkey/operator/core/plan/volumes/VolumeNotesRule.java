@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
-import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
@@ -45,7 +44,7 @@ public final class VolumeNotesRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        for (Volume volume : situation.cluster().volumes().own()) {
+        for (Volume volume : situation.cluster().volumes().all()) {
             if (volume.terminating() || draft.actions().stream().anyMatch(action -> needsUnchanged(action, volume))) {
                 continue;
             }
@@ -64,7 +63,7 @@ public final class VolumeNotesRule implements Rule.Repair {
         }
     }
 
-    private static boolean needsUnchanged(Action action, Volume volume) {
+    static boolean needsUnchanged(Action action, Volume volume) {
         return switch (action) {
             case VolumeAction.Delete delete -> delete.volume().equals(volume);
             case KubernetesAction.CreateMember member ->
@@ -80,6 +79,9 @@ public final class VolumeNotesRule implements Rule.Repair {
         user.ifPresent(member -> {
             notes.put(VolumeNotes.MEMBER, member.name().value());
             notes.putAll(LastPod.notes(member, situation));
+            if (!member.silent()) {
+                Findings.NOTES.forEach(name -> notes.put(name, ""));
+            }
         });
         // The notes describe the earlier server until a server that has started on the volume serves. Suppose that they
         // named a new standalone server before the EndpointSlice does. After another power cut, the volume of the last
@@ -87,15 +89,19 @@ public final class VolumeNotesRule implements Rule.Repair {
         if (user.filter(member -> member.live() && !Outage.isStarting(member, situation))
                 .isPresent()) {
             describe(user.get(), volume, notes, situation, draft);
-            ServerEnds.noteLive(user.get(), volume, notes, situation);
+            LastServer.noteLive(user.get(), volume, notes, situation, draft);
             return notes;
         }
         if (UnwrittenVolumes.isUnwritten(volume, situation)) {
             notes.put(VolumeNotes.UNWRITTEN, VolumeNotes.FREE);
         }
-        PrimaryEndpointSlice.correction(volume, situation)
-                .ifPresent(position -> notes.put(VolumeNotes.POSITION, VolumeNotes.text(position)));
-        ServerEnds.noteAbsent(volume, notes, situation);
+        PrimaryEndpointSlice.correction(volume, situation).ifPresent(position -> {
+            notes.put(VolumeNotes.POSITION, VolumeNotes.text(position));
+            if (CandidateVolume.of(volume, situation).outgrewItsNote()) {
+                notes.put(VolumeNotes.STANDING, Standing.CURRENT.name());
+            }
+        });
+        LastServer.noteAbsent(volume, notes, situation, draft);
         // Peers forget the dead server once its volume has started again.
         PartialFailover.remainder(volume, situation).ifPresent(position -> {
             notes.put(VolumeNotes.POSITION, VolumeNotes.text(position));
@@ -112,12 +118,6 @@ public final class VolumeNotesRule implements Rule.Repair {
 
     /** True if the volume's server may have outlived its pod, and may still become the primary. */
     private static boolean mayBePromoted(Volume volume, Situation situation) {
-        if (isWithinGracePeriod(volume, situation)) {
-            // Somebody may have deleted the primary's pod, too, and the watch has not shown that yet. The primary then
-            // hands over to this server, even if it has just taken over from it. This server takes writes until it
-            // ends. If its volume counted as superseded, the shard would start from the other volume without them.
-            return true;
-        }
         // Either most primaries are out of sight and may vote for it, or its own primary is about to end.
         return (!situation.hasQuorum()
                         || owner(volume, situation).filter(Member::outlivesPod).isPresent())
@@ -125,15 +125,6 @@ public final class VolumeNotesRule implements Rule.Repair {
                         .map(Position::id)
                         .flatMap(situation::lost)
                         .isPresent();
-    }
-
-    private static boolean isWithinGracePeriod(Volume volume, Situation situation) {
-        return ServerEnds.lastMember(volume, situation)
-                .flatMap(Member::pod)
-                .filter(pod -> pod.ready() && !pod.finished())
-                .flatMap(PodView::deadline)
-                .filter(situation.now()::isBefore)
-                .isPresent();
     }
 
     private static void describe(

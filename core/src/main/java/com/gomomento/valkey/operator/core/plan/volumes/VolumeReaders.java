@@ -66,11 +66,11 @@ final class VolumeReaders {
                 .isPresent();
     }
 
-    /** Keeps a current pod for each of these volumes on which no server runs, and deletes all other pods but those of {@code doubtful}. */
-    static void keepFor(List<CandidateVolume> candidates, Set<String> doubtful, Situation situation, Draft draft) {
+    /** Keeps a current pod for each of these volumes on which no server runs, and deletes all other pods but those of {@code unused}. */
+    static void keepFor(List<CandidateVolume> candidates, Set<String> unused, Situation situation, Draft draft) {
         SortedMap<String, VolumeReader> unneeded =
                 new TreeMap<>(situation.cluster().volumes().readers());
-        unneeded.keySet().removeAll(doubtful);
+        unneeded.keySet().removeAll(unused);
         for (CandidateVolume candidate : candidates) {
             Volume volume = candidate.volume();
             if (!unneeded.containsKey(volume.name()) && isFree(volume, situation)) {

@@ -125,6 +125,7 @@ public final class DivergenceSurvey {
                 own.previousId(),
                 own.branchOffset(),
                 own.backlogHasBranch(),
+                own.awaitsStream(),
                 own.refusedSyncs(),
                 refusals,
                 found);

@@ -3,10 +3,13 @@ package com.gomomento.valkey.operator.sim.check;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.volume.Storage;
+import com.gomomento.valkey.operator.core.volume.UnusedVolume;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,8 +17,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Checks that each member has a volume as its spec asks, and that no other claim and no reader is left (invariant L1). */
+/** Checks that each member has a volume as its spec asks, that no reader is left, and that each other claim waits for its time in the status (invariant L1). */
 public final class VolumeGoal {
+
+    /** A world goes on until the claims have gone whose time is up within this. */
+    private static final Duration SOON = Duration.ofHours(1);
 
     private VolumeGoal() {}
 
@@ -47,7 +53,7 @@ public final class VolumeGoal {
                 .filter(claim -> !isRetained(claim, cluster))
                 .flatMap(claim -> (used.contains(claim.key().name())
                                 ? gap(claim, storage.orElseThrow(), cluster)
-                                : Optional.of("is left over"))
+                                : unused(claim, cluster, truth))
                         .map(words -> claim.key() + " " + words).stream())
                 .findFirst()
                 .or(() -> storage.flatMap(wanted -> fsync(truth, cluster, wanted)))
@@ -58,6 +64,22 @@ public final class VolumeGoal {
                                 || "1".equals(process.server().directives().get("min-replicas-to-write")))
                         .findFirst()
                         .map(process -> process + " still has the directives with which it loaded its volume"));
+    }
+
+    /** The status says when an unused claim goes. Only in a cluster without {@code spec.storage} does it stay for good. */
+    private static Optional<String> unused(Stored claim, Stored cluster, Truth truth) {
+        Optional<UnusedVolume> listed = cluster.cluster().status().stream()
+                .flatMap(status -> status.details().unusedVolumes().stream())
+                .filter(line -> line.name().equals(claim.key().name()))
+                .findFirst();
+        if (cluster.cluster().spec().data().storage().isEmpty()) {
+            return listed.isPresent() ? Optional.empty() : Optional.of("is not in the status");
+        }
+
+        Instant soon = truth.timeline().now().plus(SOON);
+        return listed.flatMap(UnusedVolume::expiresAt).filter(soon::isBefore).isPresent()
+                ? Optional.empty()
+                : Optional.of("is left over");
     }
 
     private static Optional<String> untriedImage(Truth truth, Stored cluster) {

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.volume.SyncPoint;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.Timeline;
@@ -88,7 +89,9 @@ final class Readers {
         boolean up = machines.up().contains(machine);
         Optional<Disk> disk = up ? volumes.attach(claim(pod), machine) : Optional.empty();
         if (disk.isPresent()) {
-            String text = disk.get().read().text();
+            String point =
+                    api.get(claim(pod)).orElseThrow().claim().annotations().getOrDefault(SyncPoint.ANNOTATION, "");
+            String text = disk.get().read(SyncPoint.parse(point)).text();
             later(
                     dice.between(20, 600),
                     pod,

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
+import com.gomomento.valkey.operator.core.volume.SyncPoint;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.Timeline;
 import java.util.ArrayList;
@@ -38,6 +39,9 @@ public final class Disk {
     private long baseWrittenAtMillis;
     private boolean written;
     private boolean behind;
+    private long baseBytes;
+    private long bytes;
+    private long rewrites;
     private long tornBytes;
     private long changes;
     private long termOfData;
@@ -55,8 +59,16 @@ public final class Disk {
         this.timeline = timeline;
     }
 
-    /** Returns what the pod that reads the volume finds. */
+    /** Returns what the pod that reads the volume finds without a sync point. */
     public Reading read() {
+        return read(Optional.empty());
+    }
+
+    /** Returns what the pod that reads the volume finds. */
+    public Reading read(Optional<SyncPoint> point) {
+        OptionalLong growth = point.map(SyncPoint::primary).filter(mark -> mark.baseBytes() == baseBytes).stream()
+                .mapToLong(mark -> bytes - mark.bytes())
+                .findFirst();
         Reading.State state = behind ? Reading.State.OUTDATED : Reading.State.COMPLETE;
         return new Reading(
                 written || !unsynced.isEmpty() ? state : Reading.State.BLANK,
@@ -69,7 +81,8 @@ public final class Disk {
                 Long.toString(changes),
                 writer.map(ServerVersion::toString).orElse(""),
                 false,
-                Timeline.BEGINNING.plusMillis(baseWrittenAtMillis));
+                Timeline.BEGINNING.plusMillis(baseWrittenAtMillis),
+                growth);
     }
 
     /**
@@ -96,8 +109,9 @@ public final class Disk {
     public void cutPower(Dice dice) {
         long now = timeline.nowMillis();
         if (!unsynced.isEmpty() && now - unsynced.getLast().atMillis() < WRITEBACK_MILLIS) {
-            unsynced.subList(dice.chance(500) ? 0 : dice.below(unsynced.size()), unsynced.size())
-                    .clear();
+            List<Entry> lost = unsynced.subList(dice.chance(500) ? 0 : dice.below(unsynced.size()), unsynced.size());
+            bytes -= lost.size() * Replication.ENTRY_BYTES;
+            lost.clear();
             tornBytes = dice.chance(TORN_PER_MILLE) ? dice.between(1, 4_096) : 0;
             changes++;
         }
@@ -113,6 +127,8 @@ public final class Disk {
     public void wipe() {
         unsynced.clear();
         synced.clear();
+        bytes = 0;
+        baseBytes = 0;
         written = false;
         behind = false;
         nodes = Optional.empty();
@@ -200,6 +216,14 @@ public final class Disk {
         changes++;
     }
 
+    long bytes() {
+        return bytes;
+    }
+
+    long baseBytes() {
+        return baseBytes;
+    }
+
     long termOfData() {
         return termOfData;
     }
@@ -209,6 +233,7 @@ public final class Disk {
         // After a full sync, commands go to a temporary file that no start reads.
         if (!behind) {
             unsynced.add(new Entry(timeline.nowMillis(), name, version));
+            bytes += Replication.ENTRY_BYTES;
             termOfData = term;
             changes++;
         }
@@ -227,7 +252,10 @@ public final class Disk {
     }
 
     /** A rewrite has ended. The time of the volume is that of its increment, not that of the new base. */
-    void replace(Map<Long, Long> keys, long term, ServerVersion version) {
+    void replace(Map<Long, Long> keys, long dataBytes, long term, ServerVersion version) {
+        // No two bases have quite the same size.
+        baseBytes = dataBytes + ++rewrites;
+        bytes = baseBytes;
         writer = Optional.of(version);
         unsynced.clear();
         synced = new TreeMap<>(keys);

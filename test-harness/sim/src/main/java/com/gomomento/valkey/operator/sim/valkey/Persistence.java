@@ -9,12 +9,8 @@ import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
-import com.gomomento.valkey.operator.sim.Timeline;
-import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 
 /** What a server with {@code appendonly yes} does with its {@link Disk}. */
 public final class Persistence {
@@ -88,9 +84,10 @@ public final class Persistence {
     }
 
     AppendOnlyFile report() {
-        long bytes = server.data().size() * network.bytesPerKey();
+
         boolean due = rewrittenAt != Peer.NEVER;
-        return new AppendOnlyFile(bytes, bytes, due && !disk.isFull(), due && disk.isFull(), disk.isFull(), 0);
+        return new AppendOnlyFile(
+                disk.bytes(), disk.baseBytes(), due && !disk.isFull(), due && disk.isFull(), disk.isFull(), 0);
     }
 
     /** True for a running replica, and for a server that syncs each write. Any other server only refuses writes while its disk is full. */
@@ -118,7 +115,7 @@ public final class Persistence {
     void beat() {
         if (rewrittenAt != Peer.NEVER && network.now() >= rewrittenAt && !disk.isFull()) {
             rewrittenAt = Peer.NEVER;
-            disk.replace(server.keys(), term(), server.release());
+            disk.replace(server.keys(), server.data().size() * network.bytesPerKey(), term(), server.release());
         }
         if (network.now() >= syncAt || syncsAlways()) {
             syncAt = network.now() + SYNC_EVERY_MILLIS;
@@ -138,19 +135,6 @@ public final class Persistence {
         return new Reading.Nodes(
                 new Position(server.id(), table.self.role, primary.configEpoch, primary.slots),
                 table.currentEpoch,
-                table.openSlots(),
-                lastContacts());
-    }
-
-    private Map<NodeId, Instant> lastContacts() {
-        Map<NodeId, Instant> contacts = new TreeMap<>();
-        for (Peer peer : server.table().others()) {
-            if (peer.isPrimary() && peer.slots.isEmpty()) {
-                contacts.put(
-                        peer.id,
-                        Timeline.BEGINNING.plusMillis(peer.pingedAt == Peer.NEVER ? network.now() : peer.pingedAt));
-            }
-        }
-        return contacts;
+                table.openSlots());
     }
 }

@@ -24,10 +24,11 @@ final class Replication {
     private static final long TIMEOUT_MILLIS = 60_000;
 
     private static final int BACKLOG_ENTRIES = 2000;
-    private static final long ENTRY_BYTES = 64;
+    static final long ENTRY_BYTES = 64;
     private static final long RETRY_MILLIS = 1000;
     private static final long KEEPALIVE_MILLIS = 10_000;
     private static final long KEEPALIVE_BYTES = 14;
+    private static final int HELD_BACK_PER_MILLE = 300;
     private static final long NO_HISTORY = 0;
     /**
      * Marks a replica that has not been in sync since it began to follow. Its server counts the age of its data from
@@ -60,6 +61,13 @@ final class Replication {
     private long downSince = NEVER_UP;
     private boolean deliveryPlanned;
     private long keepaliveAt;
+
+    /** Until then no change reaches this replica, although its link is up. */
+    private long lagsUntil;
+
+    /** Until then the primary holds its changes back after a full sync. */
+    private long streamFrom;
+
     private int successions;
 
     /** True for a primary that was demoted with a part of its successor's history, until it follows another or leads again. */
@@ -101,6 +109,7 @@ final class Replication {
                 branched ? Long.toHexString(olderHistory) : "",
                 branched ? olderUntil : 0,
                 branched && backlogFrom <= olderUntil,
+                state == State.UP && network.now() < streamFrom,
                 refused.count());
     }
 
@@ -233,6 +242,11 @@ final class Replication {
         retryAt = network.now() + (atOnce ? 0 : network.dice().below((int) RETRY_MILLIS));
     }
 
+    /** Lets the changes of the next {@code millis} wait at the primary. They are lost if it ends meanwhile. */
+    void lag(long millis) {
+        lagsUntil = network.now() + millis;
+    }
+
     /** Breaks the link. The replica connects again as soon as it can. */
     void disconnect() {
         if (state == State.UP) {
@@ -352,6 +366,9 @@ final class Replication {
             server.memory().follow(primary.memory());
             server.openSlots().replace(copied.get());
             server.migrations().forgetAll();
+            if (network.replicasLag() && network.dice().chance(HELD_BACK_PER_MILLE)) {
+                streamFrom = network.now() + network.dice().below((int) RETRY_MILLIS);
+            }
             offset = theirs.offset;
             backlog.clear();
             backlogFrom = offset;
@@ -401,6 +418,9 @@ final class Replication {
     /** Applies everything that the primary has changed since the last delivery. */
     void deliver() {
         if (state != State.UP || source.isEmpty() || !network.reaches(server, source.get())) {
+            return;
+        }
+        if (network.now() < Math.max(lagsUntil, streamFrom)) {
             return;
         }
         Replication theirs = source.get().replication();

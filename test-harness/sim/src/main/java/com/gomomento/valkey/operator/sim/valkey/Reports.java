@@ -1,14 +1,11 @@
 package com.gomomento.valkey.operator.sim.valkey;
 
-import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.ReplicationOffset;
 import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
 import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.sim.Timeline;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -65,19 +62,8 @@ final class Reports {
                         .withAppendOnlyFile(server.persistence().map(Persistence::report))
                         .withModules(Optional.of(server.modules()))
                         .withHistory(Optional.of(server.replication().report()))
-                        .withUnansweredPings(unansweredPings())
                         .withPingOverdueSeconds(
                                 knowsPingPeriod && server.replication().up() ? overdueSeconds() : 0));
-    }
-
-    private Map<NodeId, Instant> unansweredPings() {
-        Map<NodeId, Instant> sent = new TreeMap<>();
-        for (Peer peer : server.table().others()) {
-            if ((peer.suspected || peer.failed || !peer.linkUp) && peer.pingedAt != Peer.NEVER) {
-                sent.put(peer.id, Timeline.BEGINNING.plusMillis(peer.pingedAt));
-            }
-        }
-        return sent;
     }
 
     /** The last ping came half a second before the silence, on average. */

@@ -45,6 +45,7 @@ public final class ValkeyNetwork {
     private List<Server> running = List.of();
     private Consumer<Server> exits = this::kill;
     private boolean beating;
+    private boolean replicasLag;
     private int firstInRound;
     private long bytesPerKey = SMALL_KEY_BYTES;
 
@@ -145,6 +146,20 @@ public final class ValkeyNetwork {
     /** Ends the links of a primary's replicas ({@code CLIENT KILL TYPE replica}). They connect again by themselves. */
     public void dropReplicas(Server primary) {
         replicasOf(primary).forEach(replica -> replica.replication().disconnect());
+    }
+
+    /** Lets primaries hold their changes back for up to a second after some full syncs, as real ones do. */
+    public void letReplicasLag() {
+        replicasLag = true;
+    }
+
+    boolean replicasLag() {
+        return replicasLag;
+    }
+
+    /** Lets the replicas of a primary receive nothing for {@code millis}. Their links stay up. */
+    public void stallReplicas(Server primary, long millis) {
+        replicasOf(primary).forEach(replica -> replica.replication().lag(millis));
     }
 
     /** Freezes a process ({@code SIGSTOP}). It keeps its connections, but says nothing. */

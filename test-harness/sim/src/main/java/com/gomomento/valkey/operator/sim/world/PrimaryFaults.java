@@ -57,7 +57,7 @@ final class PrimaryFaults {
                         kind + " " + victim.pod().name() + " on " + machine + (lasts ? " for " + millis + " ms" : ""));
         world.truth().faults().strike();
         switch (kind) {
-            case KILL_PRIMARY -> world.machines().killContainer(victim, "Error", 137);
+            case KILL_PRIMARY -> kill(victim, dice);
             case FREEZE_PRIMARY ->
                 world.network().at(victim.ip()).ifPresent(server -> {
                     world.network().freeze(server);
@@ -71,5 +71,21 @@ final class PrimaryFaults {
             }
             default -> machines.kill(machine, dice);
         }
+    }
+
+    private void kill(Machines.Container victim, Dice dice) {
+        Runnable end = () -> {
+            if (world.machines().containers().contains(victim)) {
+                world.machines().killContainer(victim, "Error", 137);
+            }
+        };
+        if (!world.scenario().has(Trait.REPLICAS_LAG)) {
+            end.run();
+            return;
+        }
+        long millis = dice.between(100, 1_500);
+        world.network().at(victim.ip()).ifPresent(primary -> world.network().stallReplicas(primary, millis + 1));
+        world.truth().faults().lastsFor(millis);
+        world.timeline().after(millis, end);
     }
 }

@@ -33,10 +33,12 @@ public enum Trait {
     /** With a Lease, the clock of each operator runs at its own speed, from half to twice the right one. */
     CLOCKS_DRIFT,
     /** Clusters have a password and overrides, which change. They take the default ValkeyConfig, and an old chart has their names at first. */
-    ONE_OBJECT;
+    ONE_OBJECT,
+    /** A primary holds its changes back after some full syncs, and its replicas stall just before it is killed. */
+    REPLICAS_LAG;
 
     /** The traits that every kind of world takes from its seed. */
-    static final Set<Trait> OF_SEED = Set.of(LEASE, CLOCKS_DRIFT, ONE_OBJECT);
+    static final Set<Trait> OF_SEED = Set.of(LEASE, CLOCKS_DRIFT, ONE_OBJECT, REPLICAS_LAG);
 
     /** Returns the traits of a scenario that names none. The ranges keep each seed the world that it was when a trait was added. */
     static Set<Trait> of(long seed) {
@@ -70,6 +72,9 @@ public enum Trait {
         }
         if (seed >= 10_000_000 && seed % 3 == 0) {
             traits.add(ONE_OBJECT);
+        }
+        if (seed >= 10_100_000 && seed % 4 != 0) {
+            traits.add(REPLICAS_LAG);
         }
         return traits;
     }

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.kubernetes.DataSpec;
 import com.gomomento.valkey.operator.sim.kubernetes.StorageClass;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -113,10 +114,13 @@ final class VolumeScenarios {
     }
 
     static Storage storage(Dice dice) {
-        return new Storage(
+        Storage storage = new Storage(
                 "1Gi",
                 dice.chance(400) ? Optional.of(StorageClass.NETWORK.objectName()) : Optional.empty(),
                 dice.chance(250) ? Storage.Fsync.ALWAYS : Storage.Fsync.EVERY_SECOND,
-                dice.chance(200) ? Storage.WhenDeleted.DELETE : Storage.WhenDeleted.RETAIN);
+                dice.chance(200) ? Storage.WhenDeleted.DELETE : Storage.WhenDeleted.RETAIN,
+                Storage.KEEP_UNUSED);
+        // Where the time is short, volumes expire within the world.
+        return storage.fsync() == Storage.Fsync.ALWAYS ? storage.withKeepUnused(Duration.ofSeconds(20)) : storage;
     }
 }

@@ -73,7 +73,7 @@ final class VolumeUsers {
         begin();
     }
 
-    /** True for a claim that the operator keeps until it has been read, if its disk never comes back. */
+    /** True for a claim whose room a new pod needs, if its disk never comes back. */
     private boolean isUnreadable(Stored claim) {
         return volumes.home(claim).filter(world.machines()::isDead).isPresent()
                 && world.truth().clusters().stream().anyMatch(cluster -> isOfferedForDeletion(claim, status(cluster)));
@@ -105,8 +105,12 @@ final class VolumeUsers {
         return claim.annotations().containsKey(VolumeNotes.POSITION);
     }
 
+    /** Returns what the status tells people to do. */
     private static String status(Stored cluster) {
-        return cluster.cluster().status().map(Object::toString).orElse("");
+        return cluster.cluster()
+                .status()
+                .map(told -> told.message() + " " + told.conditions())
+                .orElse("");
     }
 
     /** Somebody has taken the operator's rights on a server that has started from a volume. The status asks for that pod to be deleted. */

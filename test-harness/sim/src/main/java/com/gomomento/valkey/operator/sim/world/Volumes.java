@@ -133,10 +133,10 @@ final class Volumes {
         return cuts.keepsAway() ? Optional.of("a Kubernetes node is away") : VolumeGoal.firstGap(world.truth());
     }
 
-    /** True if an operator doubts a claim, and has neither cleared it nor kept it for the user. */
+    /** True if the server of a claim has run out of sight, and no operator has judged its files yet. */
     static boolean awaitsReading(VolumeClaim claim) {
-        return !note(claim, "doubt").isEmpty()
-                && note(claim, "clean-end").isEmpty()
+        return !note(claim, "out-of-sight").isEmpty()
+                && note(claim, "finding").isEmpty()
                 && !note(claim, "standing").equals(VolumeNotes.Standing.SKIPPED.name());
     }
 
@@ -144,10 +144,10 @@ final class Volumes {
         return claim.annotations().getOrDefault(Markers.PREFIX + name, "");
     }
 
-    private static String doubt(VolumeClaim claim) {
-        return Stream.of("doubt", "clean-end")
-                .map(name -> " " + name + "=" + note(claim, name))
-                .filter(words -> !words.endsWith("="))
+    private static String end(VolumeClaim claim) {
+        return Stream.of("planned-end", "out-of-sight", "finding", "unused", "sync-point")
+                .filter(name -> !note(claim, name).isEmpty())
+                .map(name -> " " + name + "=" + note(claim, name).replace('\n', ' '))
                 .collect(Collectors.joining());
     }
 
@@ -166,7 +166,7 @@ final class Volumes {
                                                     + claim.annotations()
                                                             .getOrDefault(VolumeNotes.POSITION, "")
                                                             .replace('\n', ' ')
-                                                    + doubt(claim)));
+                                                    + end(claim)));
         } else if (object.content() instanceof ReaderPod reader && !change.deleted()) {
             reader.result().ifPresent(text -> {
                 world.trace().tell("reader", reader.claim() + " " + text.replace('\n', ' '));

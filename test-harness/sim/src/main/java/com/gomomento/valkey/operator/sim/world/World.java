@@ -82,6 +82,9 @@ final class World {
         this.dice = new Dice(scenario.seed() * 31 + 7);
         this.api = new ApiServer(timeline, dice.split());
         this.network = new ValkeyNetwork(timeline, dice.split());
+        if (scenario.has(Trait.REPLICAS_LAG)) {
+            network.letReplicasLag();
+        }
         ServerContainers containers = new ServerContainers(this);
         this.machines = new Machines(api, timeline, dice.split(), containers, scenario.machines());
         this.truth = new Truth(timeline, api, machines, network, roster);

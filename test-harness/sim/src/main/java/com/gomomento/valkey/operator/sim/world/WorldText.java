@@ -46,6 +46,7 @@ final class WorldText {
             "network",
             "fsync-always",
             "delete-volumes",
+            "keep-unused",
             "backups",
             "every",
             "keep",
@@ -88,6 +89,10 @@ final class WorldText {
             addIf(words, "network", storage.className().isPresent());
             addIf(words, "fsync-always", storage.fsync() == Storage.Fsync.ALWAYS);
             addIf(words, "delete-volumes", storage.whenDeleted() == Storage.WhenDeleted.DELETE);
+            addIf(
+                    words,
+                    "keep-unused=" + storage.keepUnused().toSeconds(),
+                    !storage.keepUnused().equals(Storage.KEEP_UNUSED));
         });
         plan.data().backup().ifPresent(backup -> {
             words.add("backups=" + backup.onShardLoss().name());
@@ -205,7 +210,8 @@ final class WorldText {
                 "1Gi",
                 words.containsKey("network") ? Optional.of(StorageClass.NETWORK.objectName()) : Optional.empty(),
                 words.containsKey("fsync-always") ? Storage.Fsync.ALWAYS : Storage.Fsync.EVERY_SECOND,
-                words.containsKey("delete-volumes") ? Storage.WhenDeleted.DELETE : Storage.WhenDeleted.RETAIN);
+                words.containsKey("delete-volumes") ? Storage.WhenDeleted.DELETE : Storage.WhenDeleted.RETAIN,
+                number(words, "keep-unused").map(Duration::ofSeconds).orElse(Storage.KEEP_UNUSED));
     }
 
     private static BackupSpec backups(Map<String, String> words) {

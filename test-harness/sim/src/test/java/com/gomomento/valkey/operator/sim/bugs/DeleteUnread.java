@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planner;
 import com.gomomento.valkey.operator.core.plan.Planning;
+import com.gomomento.valkey.operator.core.volume.Finding;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.core.volume.VolumeView;
@@ -17,7 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The operator trusts its notes on a claim, although its server may have taken writes out of sight. */
+/** The operator deletes a superseded claim without a receipt, although its server may have had writes that no replica got. */
 final class DeleteUnread implements Planning {
 
     @Override
@@ -31,7 +32,7 @@ final class DeleteUnread implements Planning {
         VolumeView view = observation.kubernetes().volumes();
         SortedMap<String, Volume> volumes = new TreeMap<>(view.volumes());
         volumes.replaceAll((_, volume) -> VolumeNotes.standing(volume) == VolumeNotes.Standing.SUPERSEDED
-                ? changed(volume, notes -> notes.put("valkey.gomomento.com/clean-end", "true"))
+                ? changed(volume, notes -> notes.put(Finding.ANNOTATION, Finding.RETIRED.name()))
                 : volume);
         Observation seen = new Observation(
                 observation.kubernetes().withVolumes(new VolumeView(volumes, view.readers())),

@@ -48,6 +48,14 @@ final class VolumeBugs {
                                 + seed),
                         2),
                 bug(
+                        "DeleteAfterACrash",
+                        "S36",
+                        new DeleteUnread(),
+                        seed -> Scenarios.read("seed=" + seed
+                                + " heal=40000 REPLICAS_LAG cluster=cache replicas=1 standalone volumes fsync-always KILL_PRIMARY@20000/"
+                                + seed),
+                        1),
+                bug(
                         "MoveWithoutFsync",
                         "S29",
                         new MoveWithoutFsync(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Reach;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
@@ -70,12 +71,14 @@ class InterruptedRecoveryTest {
     private static final class History {
 
         private final World world;
+        private final Before before;
         private final int interruptAt;
         private final Set<String> startedFrom = new HashSet<>();
         private String lastPrimarysVolume = "";
         private int changes;
 
         History(Reach reach, Before before, int interruptAt) {
+            this.before = before;
             this.interruptAt = interruptAt;
             Scenario.ClusterPlan plan = new Scenario.ClusterPlan(
                     new ClusterKey("shop", "jobs"),
@@ -111,13 +114,16 @@ class InterruptedRecoveryTest {
             String when = "interrupted at change " + interruptAt;
             assertThat(Course.run(world).violation()).as(when).isEmpty();
             assertThat(startedFrom).as(when).containsExactly(lastPrimarysVolume);
+            // If no note says what the successor had received, its former primary's volume can't be compared.
+            boolean unnoted = before == Before.UNNOTED_FAILOVER || before == Before.NO_NOTES;
             assertThat(world.truth()
                             .clusters()
                             .getFirst()
                             .cluster()
                             .status()
                             .orElseThrow()
-                            .loss())
+                            .condition(ClusterStatus.DATA_LOST)
+                            .filter(loss -> !(unnoted && loss.reason().equals("WritesLost"))))
                     .as(when)
                     .isEmpty();
             return changes;

@@ -21,7 +21,7 @@ class UnseenHandoverTest {
     private static final long REPLICAS_FOLLOW_AFTER = 4_000;
 
     @Test
-    void nothingIsReportedAsLostAndNoVolumeIsKept() {
+    void nothingIsReportedAsLost() {
         DataSpec data = DataSpec.NONE.withStorage(Optional.of(Storage.of("1Gi")));
         Scenario.ClusterPlan plan =
                 new Scenario.ClusterPlan(new ClusterKey("shop", "cache"), "9.1.2", 3, 1, Reach.DEFAULT, data);
@@ -59,6 +59,8 @@ class UnseenHandoverTest {
                         .orElseThrow()
                         .loss())
                 .isEmpty();
-        assertThat(world.api().list(Kind.CLAIM)).hasSize(6);
+        assertThat(world.api().list(Kind.CLAIM))
+                .as("six in use, and three that wait for their time")
+                .hasSize(9);
     }
 }

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The volume of a primary that has run out of sight is read before it is deleted, and kept if it has writes that the cluster lacks. */
+/** The volume of a primary that has run out of sight stays, and is reported if it has writes that the cluster lacks. */
 @ScenarioTest
 @DisturbsKubernetes
-class DoubtfulVolumeIT {
+class LostWritesOnVolumesIT {
     private static final Duration LIMIT = Duration.ofSeconds(150);
 
     @Test
@@ -31,15 +31,15 @@ class DoubtfulVolumeIT {
         try {
             jobs.awaitHeirOf(dead);
             Patience.until(
-                    LIMIT,
-                    "the advice",
-                    () -> claims.condition("NeedsAttention")
-                            .contains("kubectl delete pvc -n " + scenario.namespace() + " " + claimOf(dead)));
+                    LIMIT, "its time to run", () -> claims.unused("expiresAt").containsKey(claimOf(dead)));
         } finally {
             machines.start(dead.getSpec().getNodeName());
         }
         jobs.replaced(Set.of(dead.getMetadata().getName()));
-        claims.awaitNoneUnused();
+        Patience.until(
+                LIMIT,
+                "the reading",
+                () -> "None".equals(claims.unused("lostWrites").get(claimOf(dead))));
         assertThat(scenario.operatorLines())
                 .anyMatch(line -> line.says("reading volume") && line.text().contains(claimOf(dead)));
         assertThat(claims.condition("DataLost")).isEmpty();
@@ -60,8 +60,8 @@ class DoubtfulVolumeIT {
     }
 
     /**
-     * The old primary stops taking writes before Valkey elects its successor. The cluster is paused meanwhile, so only the successor's
-     * unanswered ping tells the operator when the network partition began. The server ends before it can replace its files.
+     * The old primary stops taking writes before Valkey elects its successor. The cluster is paused meanwhile, so the operator
+     * has only the sync point from before. The server ends before it can replace its files.
      */
     @Test
     void theWritesOfAShardedPrimaryInAMinorityAreKept(Scenario scenario) throws IOException {

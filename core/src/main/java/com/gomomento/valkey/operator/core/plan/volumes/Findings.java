@@ -1,0 +1,223 @@
+package com.gomomento.valkey.operator.core.plan.volumes;
+
+import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.Finding;
+import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.SyncPoint;
+import com.gomomento.valkey.operator.core.volume.UnusedTime;
+import com.gomomento.valkey.operator.core.volume.Volume;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import com.gomomento.valkey.operator.core.volume.VolumeReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out whether an unused volume has writes that the cluster lacks. It has the volume read unless its server had only copies. Such a reading
+ * gives way to every recovery and every repair. A wrong answer costs a warning and no data, because the volume is kept either way.
+ */
+final class Findings {
+
+    /** On a volume: when its last reading was given up, in seconds since 1970, and why. */
+    private static final String FAILED_READING = Markers.PREFIX + "failed-reading";
+
+    /** Earlier releases have noted a role and the second up to which the cluster has the server's writes, and whether that was cleared up. */
+    private static final String DOUBT = Markers.PREFIX + "doubt";
+
+    private static final String CLEAN = Markers.PREFIX + "clean-end";
+
+    /** The notes that are about an earlier server, once another one runs on the volume. */
+    static final List<String> NOTES = List.of(Finding.ANNOTATION, UnusedTime.ANNOTATION, FAILED_READING, DOUBT, CLEAN);
+
+    private static final Duration RETRY = Duration.ofMinutes(2);
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    private Findings() {}
+
+    /** Begins the readings, and returns the volumes whose readers must stay. Call it only while no shard has an outage. */
+    static Set<String> read(SkippedVolumes skipped, Situation situation, Draft draft) {
+        return situation.cluster().volumes().own().stream()
+                .filter(volume -> situation.cluster().volumes().user(volume).isEmpty()
+                        && !volume.terminating()
+                        && !skipped.has(volume)
+                        && withoutReading(volume, situation).isEmpty()
+                        && advance(volume, situation, draft))
+                .map(Volume::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns true if the volume's reader is still needed. */
+    private static boolean advance(Volume volume, Situation situation, Draft draft) {
+        List<Member> due = situation.members().values().stream()
+                .filter(member -> member.vitality() == Member.Vitality.PLANNED)
+                .toList();
+        Optional<VolumeReader> reader = VolumeReaders.current(volume, situation);
+        if (reader.isEmpty()) {
+            // A pod that is refused does not hold the reading up, because a quota of claims may refuse it until this
+            // volume is gone.
+            if (due.stream().allMatch(situation::blocked) && mayBegin(volume, situation)) {
+                draft.actIfAllowed(VolumeReaders.read(volume, situation));
+            }
+            return false;
+        }
+        if (CandidateVolume.of(volume, situation).reading().isPresent()) {
+            return true;
+        }
+        // A pod that can't start takes room in a quota, which the replacement of a lost pod may need.
+        Optional<String> trouble = VolumeReaders.trouble(reader.get(), situation)
+                .or(() -> reader.get()
+                        .trouble()
+                        .filter(_ -> due.stream().anyMatch(situation::blocked))
+                        .map(words -> "cannot start: " + words));
+        trouble.ifPresent(words ->
+                draft.volumes().note(volume, FAILED_READING, situation.now().getEpochSecond() + " " + words));
+        // A cluster at rest would not notice that the time is up.
+        draft.wakeWithin(POLL);
+        return trouble.isEmpty();
+    }
+
+    private static boolean mayBegin(Volume volume, Situation situation) {
+        String failedAt = VolumeNotes.text(volume, FAILED_READING).split(" ", 2)[0];
+        boolean pauses = Check.isDigits(failedAt, 15)
+                && situation.isRecent(Instant.ofEpochSecond(Long.parseLong(failedAt)), RETRY);
+        return !pauses
+                && situation.cluster().servedSlots().equals(SlotSet.ALL)
+                && VolumeReaders.isFree(volume, situation)
+                && !situation.cluster().volumes().readers().containsKey(volume.name());
+    }
+
+    /** True if a volume can't be read now, and waiting a moment will not help. */
+    static boolean isOutOfReach(Volume volume, Situation situation) {
+        return situation.cluster().volumes().user(volume).isPresent() || VolumeNotes.has(volume, FAILED_READING);
+    }
+
+    /** True if an earlier release would keep a volume until it has been read. */
+    static boolean isDoubtful(Volume volume) {
+        return VolumeNotes.has(volume, DOUBT) && !VolumeNotes.has(volume, CLEAN);
+    }
+
+    /** Returns the finding of a volume; empty if it has yet to be read, or likely has lost writes. */
+    static Optional<Finding> of(Volume volume, Situation situation) {
+        return withoutReading(volume, situation).or(() -> ofFiles(CandidateVolume.of(volume, situation), situation));
+    }
+
+    private static Optional<Finding> withoutReading(Volume volume, Situation situation) {
+        if (Finding.of(volume).isPresent()) {
+            return Finding.of(volume);
+        }
+
+        if (!volume.bound()
+                || VolumeNotes.has(volume, VolumeNotesRule.BLANK)
+                || LastServer.wasRetired(volume, situation)) {
+            return Optional.of(Finding.RETIRED);
+        }
+        if (VolumeNotes.has(volume, CLEAN)) {
+            return Optional.of(Finding.COMPARED);
+        }
+        if (isDoubtful(volume) || LastServer.mayHaveLed(volume, situation)) {
+            return Optional.empty();
+        }
+        boolean retired = VolumeNotes.position(volume).isEmpty()
+                || (situation.cluster().volumes().user(volume).isEmpty()
+                        && LastServer.hasEndedAsPlanned(volume, situation));
+        return Optional.of(retired ? Finding.RETIRED : Finding.REPLICA);
+    }
+
+    private static Optional<Finding> ofFiles(CandidateVolume read, Situation situation) {
+        if (read.reading().isEmpty()) {
+            return Optional.empty();
+        }
+        Volume volume = read.volume();
+        Reading files = read.reading().get();
+        boolean planned = LastServer.hasEndedAsPlanned(volume, situation);
+        if (files.state() == Reading.State.BLANK) {
+            return Optional.of(planned ? Finding.RETIRED : Finding.REPLICA);
+        }
+        if (isDoubtful(volume)) {
+            return confirmsDoubt(read) ? Optional.empty() : Optional.of(Finding.COMPARED);
+        }
+        if (!LastServer.hasLed(volume, situation)
+                && (!read.led() || read.slots().isEmpty())) {
+            // A power cut may have emptied the nodes.conf of a replica that was elected out of sight.
+            boolean unknown = read.nodes().isEmpty() && LastServer.wasOutOfSight(volume);
+            return Optional.of(unknown ? Finding.INCONCLUSIVE : planned ? Finding.RETIRED : Finding.REPLICA);
+        }
+        Optional<SyncPoint.Received> received = SyncPoint.of(volume).flatMap(SyncPoint::received);
+        if (!read.led() && read.nodes().isPresent() && (planned || hasCopiedSuccessor(read, received))) {
+            return Optional.of(planned ? Finding.RETIRED : Finding.REPLICA);
+        }
+        if (received.isEmpty() || files.growth().isEmpty()) {
+            boolean drained =
+                    read.led() && read.slots().isEmpty() && received.isEmpty() && !LastServer.wasOutOfSight(volume);
+            return planned || drained ? Optional.of(Finding.INCONCLUSIVE) : Optional.empty();
+        }
+        // The operator ends a standalone primary only once its successor has every byte. If it promotes a replica in
+        // any
+        // other way, it has looked at that replica first, and the comparison is exact.
+        Finding ofHandover = situation.spec().isStandalone() ? Finding.RETIRED : Finding.INCONCLUSIVE;
+        return switch (received.get().compare(files.growth().getAsLong())) {
+            case HAS_ALL -> Optional.of(planned ? Finding.RETIRED : Finding.COMPARED);
+            case LIKELY_HAS_ALL -> Optional.of(planned ? Finding.RETIRED : Finding.INCONCLUSIVE);
+            case LIKELY_LACKS_SOME -> planned ? Optional.of(ofHandover) : Optional.empty();
+            case LACKS_SOME -> Optional.empty();
+        };
+    }
+
+    /** A former primary becomes a replica as soon as a network partition ends, but its files have its own writes until a full sync replaces them. */
+    private static boolean hasCopiedSuccessor(CandidateVolume read, Optional<SyncPoint.Received> received) {
+        Reading files = read.reading().orElseThrow();
+        return read.isComplete()
+                && files.growth().isEmpty()
+                && received.filter(its -> !files.baseWrittenAt().isBefore(its.at()))
+                        .isPresent();
+    }
+
+    private static boolean confirmsDoubt(CandidateVolume read) {
+        String[] words = VolumeNotes.text(read.volume(), DOUBT).split(" ", -1);
+        boolean later = words.length < 2
+                || !Check.isDigits(words[1], 15)
+                || read.reading().orElseThrow().writtenAt().getEpochSecond() > Long.parseLong(words[1]) + 1;
+        return read.led() ? later || !words[0].equals("primary") : later && !words[0].equals("replica");
+    }
+
+    /** Notes what a start from {@code best} means for the shard's other volumes. None is skipped yet, because this start may fail. */
+    static void noteStart(CandidateVolume best, Outage outage, Situation situation, Draft draft) {
+        for (CandidateVolume other : outage.own()) {
+            Volume volume = other.volume();
+            boolean newer = other.epoch() > best.epoch() || (other.epoch() == best.epoch() && !best.led());
+            if (other.led() && other.slots().intersects(best.slots()) && newer && !other.equals(best)) {
+                // The shard goes back to before this server, so no earlier comparison holds.
+                draft.volumes().note(volume, Finding.ANNOTATION, "");
+                SyncPoint.of(volume)
+                        .ifPresent(point -> draft.volumes()
+                                .note(
+                                        volume,
+                                        SyncPoint.ANNOTATION,
+                                        point.with(Optional.empty()).text()));
+            } else if (!other.equals(best)
+                    && !StrayVolumes.secondPrimaries(outage).contains(other)) {
+                // When all pods are deleted, a primary hands over and its successor ends before any operator has asked
+                // it.
+                boolean handedOver = best.led()
+                        && other.led()
+                        && !LastServer.wasOutOfSight(volume)
+                        && SyncPoint.of(volume)
+                                .filter(point -> point.received().isEmpty())
+                                .isPresent();
+                ofFiles(other, situation)
+                        .or(() -> handedOver ? Optional.of(Finding.INCONCLUSIVE) : Optional.empty())
+                        .filter(_ -> Finding.of(volume).isEmpty())
+                        .map(found -> found == Finding.RETIRED ? Finding.REPLICA : found)
+                        .ifPresent(found -> draft.volumes().note(volume, Finding.ANNOTATION, found.name()));
+            }
+        }
+    }
+}

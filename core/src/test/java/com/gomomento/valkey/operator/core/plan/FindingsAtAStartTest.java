@@ -1,0 +1,74 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.startedVolumes;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
+import com.gomomento.valkey.operator.core.volume.Finding;
+import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A shard starts from one volume. Its files outrank the notes, and its other volumes are judged beside it (S29, S36). */
+class FindingsAtAStartTest {
+
+    private final VolumeScene world = new VolumeScene(3, 1);
+    private final Scene scene = world.scene;
+    private final SceneNode primary = scene.node(0, 0);
+    private final SceneNode replica = scene.node(0, 1);
+
+    FindingsAtAStartTest() {
+        primary.history = Optional.of(new ReplicationHistory("first", "", 0, false, false, 0));
+        replica.history = primary.history;
+        world.step();
+    }
+
+    @Test
+    void aReplicaHasOnlyCopies() {
+        world.kill(List.of(primary, replica));
+
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
+        assertThat(Finding.of(world.volume(replica))).contains(Finding.REPLICA);
+    }
+
+    /** When all pods are deleted by force, a replica outlives its pod, and its primary hands over to it. */
+    @Test
+    void aServerThatWasPromotedAfterItWasCalledSupersededIsAwaitedAndStarted() {
+        world.note(replica, VolumeNotes.Standing.SUPERSEDED);
+        world.kill(List.of(primary, replica));
+        world.stillReading(replica);
+        assertThat(startedVolumes(world.step())).isEmpty();
+        readAsElected();
+
+        Plan plan = world.step();
+
+        assertThat(startedVolumes(plan)).containsExactly(volumeOf(replica));
+        assertThat(plan.status().loss()).isEmpty();
+        assertThat(VolumeNotes.standing(world.volume(replica))).isEqualTo(VolumeNotes.Standing.CURRENT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, INCONCLUSIVE", "true,"})
+    void aPrimaryThatWasReplacedUnseenIsSuspectOnlyIfItWasOutOfSight(boolean cutOff, Finding finding) {
+        primary.answers = !cutOff;
+        world.step();
+        world.kill(List.of(primary, replica));
+        readAsElected();
+
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(replica));
+        assertThat(Finding.of(world.volume(primary))).isEqualTo(Optional.ofNullable(finding));
+    }
+
+    private void readAsElected() {
+        world.read(replica, Reading.State.COMPLETE);
+        world.reread(replica, files -> files.stoodAt(Role.PRIMARY, scene.nextEpoch(), primary.slots));
+    }
+}

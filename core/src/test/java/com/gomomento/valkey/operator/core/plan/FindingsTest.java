@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +133,19 @@ class FindingsTest {
 
         assertThat(deletedVolumes(plan)).containsExactly(volumeOf(replica));
         assertThat(plan.status().details().unusedVolumes()).isEmpty();
+    }
+
+    /** Kubernetes may have refused every note. */
+    @ParameterizedTest
+    @CsvSource({"BLANK, true", "COMPLETE, false"})
+    void aVolumeWithoutNotesGoesOnlyIfItIsReadAsBlank(Reading.State state, boolean deleted) {
+        dropReplicas();
+        world.change(replica, volume -> volume.notes.keySet().retainAll(Set.of(VolumeNotes.CLUSTER)));
+        assertThat(deletedVolumes(world.step())).isEmpty();
+        world.read(replica, state);
+        world.readWithoutNodes(replica);
+
+        assertThat(deletedVolumes(world.step()).contains(volumeOf(replica))).isEqualTo(deleted);
     }
 
     @Test

@@ -115,7 +115,10 @@ class VolumesTest {
         world.retire(replica);
         scene.nodes.remove(replica);
         world.giveVolume(successor);
-        world.volumes.put("lost", renamed(world.volume(successor), "lost"));
+        world.change(world.volume(successor), volume -> {
+            volume.name = "lost";
+            volume.notes.put(VolumeNotes.POSITION, VolumeNotes.text(world.volume(replica), VolumeNotes.POSITION));
+        });
         successor.joined = false;
         successor.appendOnlyFile = Optional.of(VolumeScene.REWRITING);
 

@@ -37,6 +37,7 @@ import com.gomomento.valkey.operator.core.plan.ExternalAddress;
 import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import com.gomomento.valkey.operator.core.rollout.Report;
 import com.gomomento.valkey.operator.core.volume.Storage;
+import com.gomomento.valkey.operator.core.volume.UnusedVolume;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -130,6 +131,8 @@ class SchemaTest {
                             AppliedConfig.Phase.UPDATING,
                             List.of("ValkeyConfig/small"))))
                     .withBinding(Optional.of("a-app"))
+                    .withUnusedVolumes(List.of(new UnusedVolume(
+                            "a-00001-00002", new ShardId(0), UnusedVolume.Writes.NONE, Optional.of(Instant.EPOCH))))
                     .withRestoreRequest(Optional.of(new RestoreRequest(
                             "nightly uid 1970-01-01T00:00:00Z",
                             RestoreRequest.State.BACKING_UP,

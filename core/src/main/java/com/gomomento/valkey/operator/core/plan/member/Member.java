@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
@@ -346,6 +347,11 @@ public record Member(
         return answer.flatMap(Reachable::replication)
                 .filter(link -> !link.up())
                 .map(link -> link.downSeconds().orElse(Long.MAX_VALUE));
+    }
+
+    /** Returns where a live server's stream of changes comes from, if the adapter reports that. */
+    public Optional<ReplicationHistory> history() {
+        return answer.flatMap(said -> said.load().details().history());
     }
 
     /** True if its pod keeps the server's files on a volume. */

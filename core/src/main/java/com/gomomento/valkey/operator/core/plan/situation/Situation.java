@@ -180,6 +180,11 @@ public record Situation(
                 .count();
     }
 
+    /** Returns the shard of this id. It is empty if it has no members, and the spec does not ask for it. */
+    public Shard shard(ShardId id) {
+        return shards.getOrDefault(id, Shard.empty(id));
+    }
+
     /** Returns the shard for which a member was made. */
     public Shard shardOf(Member member) {
         Shard shard = shards.get(member.shard());

@@ -119,10 +119,7 @@ public final class ViewAgreement {
 
     /** True if a replica has its copy, but new writes may not reach it yet. */
     private static boolean awaitsStream(Member member) {
-        return member.answer()
-                .flatMap(answer -> answer.load().details().history())
-                .filter(ReplicationHistory::awaitsStream)
-                .isPresent();
+        return member.history().filter(ReplicationHistory::awaitsStream).isPresent();
     }
 
     /**

@@ -139,7 +139,7 @@ final class Findings {
         Reading files = read.reading().get();
         boolean planned = LastServer.hasEndedAsPlanned(volume, situation);
         if (files.state() == Reading.State.BLANK) {
-            return Optional.of(planned ? Finding.RETIRED : Finding.REPLICA);
+            return Optional.of(planned || !VolumeNotesRule.hadData(volume) ? Finding.RETIRED : Finding.REPLICA);
         }
         if (isDoubtful(volume)) {
             return confirmsDoubt(read) ? Optional.empty() : Optional.of(Finding.COMPARED);
@@ -147,7 +147,8 @@ final class Findings {
         if (!LastServer.hasLed(volume, situation)
                 && (!read.led() || read.slots().isEmpty())) {
             // A power cut may have emptied the nodes.conf of a replica that was elected out of sight.
-            boolean unknown = read.nodes().isEmpty() && LastServer.wasOutOfSight(volume);
+            boolean unknown = read.nodes().isEmpty()
+                    && (LastServer.wasOutOfSight(volume) || read.position().isEmpty());
             return Optional.of(unknown ? Finding.INCONCLUSIVE : planned ? Finding.RETIRED : Finding.REPLICA);
         }
         Optional<SyncPoint.Received> received = SyncPoint.of(volume).flatMap(SyncPoint::received);
@@ -196,12 +197,7 @@ final class Findings {
             if (other.led() && other.slots().intersects(best.slots()) && newer && !other.equals(best)) {
                 // The shard goes back to before this server, so no earlier comparison holds.
                 draft.volumes().note(volume, Finding.ANNOTATION, "");
-                SyncPoint.of(volume)
-                        .ifPresent(point -> draft.volumes()
-                                .note(
-                                        volume,
-                                        SyncPoint.ANNOTATION,
-                                        point.with(Optional.empty()).text()));
+                draft.volumes().note(volume, SyncPoint.ANNOTATION, "");
             } else if (!other.equals(best)
                     && !StrayVolumes.secondPrimaries(outage).contains(other)) {
                 // When all pods are deleted, a primary hands over and its successor ends before any operator has asked
@@ -215,7 +211,7 @@ final class Findings {
                 ofFiles(other, situation)
                         .or(() -> handedOver ? Optional.of(Finding.INCONCLUSIVE) : Optional.empty())
                         .filter(_ -> Finding.of(volume).isEmpty())
-                        .map(found -> found == Finding.RETIRED ? Finding.REPLICA : found)
+                        .map(found -> found == Finding.RETIRED && !other.isBlank() ? Finding.REPLICA : found)
                         .ifPresent(found -> draft.volumes().note(volume, Finding.ANNOTATION, found.name()));
             }
         }

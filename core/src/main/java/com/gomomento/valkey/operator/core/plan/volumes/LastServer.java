@@ -115,7 +115,7 @@ final class LastServer {
         }
         // After a planned failover, the former primary has stopped at the offset at which its successor began.
         return member.inSyncWith(owner.get())
-                || history(member)
+                || member.history()
                         .flatMap(own -> branch(owner.get(), own.id()))
                         .filter(branch -> offset(member) <= branch)
                         .isPresent();
@@ -137,7 +137,7 @@ final class LastServer {
     }
 
     /** True if a pod that was well is ending in order. The operator does not ask its server meanwhile. */
-    private static boolean isBeingDeleted(Member member, Situation situation) {
+    static boolean isBeingDeleted(Member member, Situation situation) {
         return member.pod()
                 .filter(pod -> pod.deadline().filter(situation.now()::isBefore).isPresent())
                 .filter(pod -> pod.finished()
@@ -162,7 +162,7 @@ final class LastServer {
         situation.shardOf(primary).live().stream()
                 .filter(replica -> replica.inSyncWith(primary) && !replica.awaitsDisk())
                 .forEach(replica -> mark(replica).ifPresent(mark -> replicas.put(replica.liveId(), mark)));
-        return history(primary)
+        return primary.history()
                 .flatMap(own -> mark(primary).map(mark -> new SyncPoint(own.id(), mark, replicas, Optional.empty())))
                 .map(fresh -> SyncPoint.of(volume)
                         .filter(noted -> !noted.isOutdatedBy(fresh))
@@ -173,12 +173,12 @@ final class LastServer {
     /** Notes what the shard's next primary has received. The first look counts, because later traffic blurs it. */
     private static void noteSuccessor(Volume volume, Map<String, String> notes, Situation situation, Draft draft) {
         Optional<SyncPoint> point = SyncPoint.of(volume);
-        Shard shard = situation.shards().getOrDefault(volume.shard(), Shard.empty(volume.shard()));
+        Shard shard = situation.shard(volume.shard());
         for (Member next : point.isPresent() ? shard.live() : List.<Member>of()) {
             String stream = point.orElseThrow().stream();
             Optional<Long> branch = shard.owner().filter(next::is).flatMap(owner -> branch(owner, stream));
             if (draft.promoted().contains(next.name())
-                    && history(next).map(ReplicationHistory::id).equals(Optional.of(stream))) {
+                    && next.history().map(ReplicationHistory::id).equals(Optional.of(stream))) {
                 branch = Optional.of(offset(next));
             }
             if (branch.isPresent() && !branch.equals(point.get().received().map(SyncPoint.Received::offset))) {
@@ -192,7 +192,10 @@ final class LastServer {
 
     /** Returns the offset at which a server has left this stream. */
     private static Optional<Long> branch(Member successor, String stream) {
-        return history(successor).filter(own -> own.previousId().equals(stream)).map(ReplicationHistory::branchOffset);
+        return successor
+                .history()
+                .filter(own -> own.previousId().equals(stream))
+                .map(ReplicationHistory::branchOffset);
     }
 
     private static Optional<SyncPoint.Mark> mark(Member member) {
@@ -201,10 +204,6 @@ final class LastServer {
 
     private static long offset(Member member) {
         return member.answer().orElseThrow().offset().bytes();
-    }
-
-    private static Optional<ReplicationHistory> history(Member member) {
-        return member.answer().flatMap(answer -> answer.load().details().history());
     }
 
     /** True if the server has left as planned with nothing of its own, and the shard's primary is still the one that had its data. */
@@ -245,7 +244,10 @@ final class LastServer {
         Optional<Position> noted = position(volume, situation);
         if (noted.isEmpty()) {
             // Only an operator gives a server a role, and it first writes the server's id to the ValkeyNode.
-            return member(volume, situation).flatMap(Member::nodeId).isPresent();
+            return !VolumeNotes.has(volume, VolumeNotes.UNWRITTEN)
+                    && member(volume, situation)
+                            .map(last -> last.nodeId().isPresent())
+                            .orElse(true);
         }
         if (hasLed(volume, situation)
                 || wasOutOfSight(volume)

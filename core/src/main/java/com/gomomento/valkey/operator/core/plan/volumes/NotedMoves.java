@@ -1,14 +1,11 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
-import com.gomomento.valkey.operator.core.model.ShardId;
-import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
 import java.util.Optional;
@@ -56,32 +53,6 @@ final class NotedMoves {
                 .flatMap(candidate -> VolumeNotes.leaving(candidate.volume()).stream()
                         .filter(open -> candidate.slots().contains(open.slot()) && untold.contains(open.peer())))
                 .toList();
-    }
-
-    /** True unless the claims rule out that some of these slots were moving to a shard. A primary without a volume has noted no move. */
-    static boolean mayHaveReached(ShardId shard, SlotSet slots, Situation situation) {
-        SlotSet unnoted = slots;
-        for (Volume volume : situation.cluster().volumes().own()) {
-            if (VolumeNotes.leaving(volume).stream()
-                    .filter(open -> slots.contains(open.slot()))
-                    .map(OpenSlot::peer)
-                    .distinct()
-                    .anyMatch(target -> !isOfAnotherShard(target, shard, situation))) {
-                return true;
-            }
-            CandidateVolume noted = CandidateVolume.of(volume, situation);
-            if (noted.led() && !noted.isSuperseded()) {
-                unnoted = unnoted.minus(noted.slots());
-            }
-        }
-        return !unnoted.isEmpty();
-    }
-
-    private static boolean isOfAnotherShard(NodeId server, ShardId shard, Situation situation) {
-        return situation.cluster().volumes().own().stream()
-                .filter(volume -> !volume.shard().equals(shard))
-                .flatMap(volume -> VolumeNotes.position(volume).stream())
-                .anyMatch(position -> position.id().equals(server));
     }
 
     private static boolean isTold(Outage outage) {

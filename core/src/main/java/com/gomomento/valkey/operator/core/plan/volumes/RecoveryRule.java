@@ -184,7 +184,7 @@ public final class RecoveryRule implements Rule.Repair {
     }
 
     private static void create(Outage outage, Start start, Set<NodeName> chosen, Situation situation, Draft draft) {
-        Shard shard = situation.shards().getOrDefault(outage.shard(), Shard.empty(outage.shard()));
+        Shard shard = situation.shard(outage.shard());
         StartSpec spec = new StartSpec(outage.best().orElseThrow().volume(), situation);
         LoadCheck load = new LoadCheck(spec.volume(), situation, draft);
         Optional<String> obstacle = obstacleToStart(outage, start, shard, load, situation, draft);

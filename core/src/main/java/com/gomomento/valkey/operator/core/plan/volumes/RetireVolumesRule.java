@@ -115,14 +115,12 @@ public final class RetireVolumesRule implements Rule.Repair {
         }
     }
 
-    /** A volume's own slots don't rule other keys out, because the target of a move has the keys before it owns their slots. */
+    /** The target of a move has keys before it owns their slots. So only a volume that its own shard has replaced is ruled out by its slots. */
     private static boolean mayHaveKeysOf(SlotSet slots, Volume volume, Situation situation) {
-        if (slots.isEmpty()) {
-            return false;
-        }
         CandidateVolume candidate = CandidateVolume.of(volume, situation);
-        return candidate.mayHaveKeys()
-                && (candidate.slots().intersects(slots) || NotedMoves.mayHaveReached(volume.shard(), slots, situation));
+        return !slots.isEmpty()
+                && candidate.mayHaveKeys()
+                && (candidate.slots().intersects(slots) || !VolumeNotes.has(volume, UnusedTime.ANNOTATION));
     }
 
     /** A replaced server that outlives its pod still takes over if its successor fails, and then its volume gets the newest writes. */
@@ -147,7 +145,7 @@ public final class RetireVolumesRule implements Rule.Repair {
 
     /** True if other servers have taken a volume's place. */
     private static boolean isReplaced(Volume volume, Situation situation, Draft draft) {
-        Shard shard = shardOf(volume, situation);
+        Shard shard = situation.shard(volume.shard());
         if (shard.owner().filter(Member::serves).isPresent()
                 && VolumeNotesRule.hasHigherEpoch(volume, shard.owner().get())
                 && !StrayVolumes.isDisplaced(volume, situation)) {
@@ -157,9 +155,11 @@ public final class RetireVolumesRule implements Rule.Repair {
         }
         Optional<String> obstacle = situation.formed() ? obstacle(volume, shard, situation) : Optional.empty();
         obstacle.ifPresent(draft::waitUntil);
-        // A reader needs room, and a receipt holds only while the primary stays the same. So these two don't wait.
+        // A reader needs room, and the evidence for a receipt goes with the ValkeyNode or the primary. So these don't
+        // wait.
         if (obstacle.isEmpty()
                 || LastServer.wasRetired(volume, situation)
+                || VolumeNotes.position(volume).isEmpty()
                 || CandidateVolume.of(volume, situation).reading().isPresent()) {
             Findings.of(volume, situation)
                     .ifPresent(found -> draft.volumes().note(volume, Finding.ANNOTATION, found.name()));
@@ -188,7 +188,7 @@ public final class RetireVolumesRule implements Rule.Repair {
             return true;
         }
         // After a failover, the new primary's volume may be the only other one with the shard's data.
-        Shard shard = shardOf(volume, situation);
+        Shard shard = situation.shard(volume.shard());
         boolean isSpare = needsSpare(shard, situation)
                 && unused.stream()
                         .filter(other ->
@@ -239,14 +239,10 @@ public final class RetireVolumesRule implements Rule.Repair {
 
     private static void delete(Volume volume, Situation situation, Draft draft) {
         if (draft.actions().stream().noneMatch(action -> VolumeNotesRule.needsUnchanged(action, volume))) {
-            List<Member> witnesses = witnesses(shardOf(volume, situation), situation);
+            List<Member> witnesses = witnesses(situation.shard(volume.shard()), situation);
             draft.actIfAllowed(new VolumeAction.Delete(
                     volume, witnesses.stream().map(Member::name).toList()));
         }
-    }
-
-    private static Shard shardOf(Volume volume, Situation situation) {
-        return situation.shards().getOrDefault(volume.shard(), Shard.empty(volume.shard()));
     }
 
     /** Returns the primaries that serve the slots of a shard's volumes now. */

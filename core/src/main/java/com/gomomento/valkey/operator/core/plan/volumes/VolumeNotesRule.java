@@ -118,6 +118,12 @@ public final class VolumeNotesRule implements Rule.Repair {
 
     /** True if the volume's server may have outlived its pod, and may still become the primary. */
     private static boolean mayBePromoted(Volume volume, Situation situation) {
+        // Somebody may have deleted its primary's pod, too, and the watch has not shown that yet.
+        if (LastServer.member(volume, situation)
+                .filter(last -> !last.ended() && LastServer.isBeingDeleted(last, situation))
+                .isPresent()) {
+            return true;
+        }
         // Either most primaries are out of sight and may vote for it, or its own primary is about to end.
         return (!situation.hasQuorum()
                         || owner(volume, situation).filter(Member::outlivesPod).isPresent())

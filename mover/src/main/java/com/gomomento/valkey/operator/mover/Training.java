@@ -119,7 +119,7 @@ public final class Training {
         List<Manifest.Database> databases = List.of(new Manifest.Database(0, KEYS));
         Manifest.Shard shard = new Manifest.Shard(
                 0, SlotSet.ALL, "shard.rdb", 1, "0".repeat(64), now, "9.1.0", 11, databases, List.of(), 1);
-        return new Manifest(FOLDER, FOLDER, FOLDER, Cluster.Mode.CLUSTER, now, List.of(shard));
+        return new Manifest(FOLDER, FOLDER, FOLDER, Cluster.Mode.CLUSTER, now, List.of(shard), Optional.empty());
     }
 
     /** Sends the smallest answer that the SDK accepts. The SDK ignores the name of the XML root, so one document serves all requests. */

@@ -7,6 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * One ValkeyBackup.
@@ -64,6 +65,22 @@ public record Backup(
 
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmm", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private static final DateTimeFormatter SECOND =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private static final Pattern UNDO = Pattern.compile(".+-before-restore-\\d{8}-\\d{6}-[0-9a-f]{5}");
+
+    /** Returns the name of the backup of the data that a restore into the running cluster replaces. */
+    public static String undoName(String cluster, RestoreRequest request) {
+        return cluster + "-before-restore-" + SECOND.format(request.latest().orElseThrow()) + "-"
+                + Fingerprint.of(request.text()).hex().substring(0, 5);
+    }
+
+    /** True for an {@link #undoName}. Only the name tells the undo backups of earlier releases from other backups. */
+    public static boolean isUndoName(String name) {
+        return UNDO.matcher(name).matches();
+    }
 
     /** Returns the name of the backup that is due at this time. Clusters of one name that share a store get different names. */
     public static String scheduledName(String cluster, String clusterUid, Instant due) {

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.backup;
 
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -38,12 +39,20 @@ public record BackupSpec(
         /** They are served again once they have the keys of the newest backup. */
         RESTORE,
         /** They are not served until the user chooses one of the others. */
-        WAIT
+        WAIT,
+        /** The field is not written. That means {@link #EMPTY} for a cache with an {@code allkeys-} policy, and otherwise {@link #WAIT}. */
+        DEFAULT
     }
 
     /** Returns a spec for backups on demand, which are kept for ever. */
     public static BackupSpec of(Store store) {
-        return new BackupSpec(store, Optional.empty(), Retention.FOR_EVER, OnShardLoss.EMPTY, Optional.empty());
+        return new BackupSpec(store, Optional.empty(), Retention.FOR_EVER, OnShardLoss.DEFAULT, Optional.empty());
+    }
+
+    /** Returns the command that sets {@code onShardLoss} to this word. */
+    public static String commandFor(String onShardLoss, ClusterKey cluster) {
+        return "kubectl patch -n " + cluster.namespace() + " valkeycluster/" + cluster.name()
+                + " --type merge -p '{\"spec\":{\"backup\":{\"onShardLoss\":\"" + onShardLoss + "\"}}}'";
     }
 
     /** Returns a copy with another retention. */

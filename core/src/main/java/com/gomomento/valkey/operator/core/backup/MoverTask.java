@@ -34,8 +34,12 @@ public record MoverTask(String token, Job job, Optional<Servers> servers, Option
         }
     }
 
-    /** Write a backup, unless the store has it already. */
-    public record Take(Store store, Backup backup) implements Job {}
+    /**
+     * Write a backup, unless the store has it already.
+     *
+     * @param mayWrite false if the mover must first find out that the folder is not another cluster's
+     */
+    public record Take(Store store, Backup backup, Provenance provenance, boolean mayWrite) implements Job {}
 
     /** Delete the files of a backup, and no others. */
     public record Delete(Store store, Backup backup) implements Job {}

@@ -212,7 +212,7 @@ public final class SpecInForce {
         return written.details()
                 .backup()
                 .map(BackupSpec::onShardLoss)
-                .filter(choice -> choice != BackupSpec.OnShardLoss.EMPTY)
+                .filter(choice -> choice == BackupSpec.OnShardLoss.RESTORE || choice == BackupSpec.OnShardLoss.WAIT)
                 .flatMap(choice -> inForce.details()
                         .backup()
                         .map(old -> new BackupSpec(old.store(), old.schedule(), old.retention(), choice, old.fault())))

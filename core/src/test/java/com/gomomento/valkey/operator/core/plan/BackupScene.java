@@ -48,7 +48,8 @@ final class BackupScene {
     /** The note on the ConfigMap. Without one, the adapter gives no view of objects. */
     Optional<ClusterNote> note = Optional.empty();
 
-    DeclarationDetails details = DeclarationDetails.NONE.withBackup(Optional.of(BackupSpec.of(STORE)));
+    DeclarationDetails details = DeclarationDetails.NONE.withBackup(Optional.of(new BackupSpec(
+            STORE, Optional.empty(), BackupSpec.Retention.FOR_EVER, BackupSpec.OnShardLoss.EMPTY, Optional.empty())));
 
     /** The annotations of the ValkeyCluster. */
     final Map<String, String> annotations = new TreeMap<>();

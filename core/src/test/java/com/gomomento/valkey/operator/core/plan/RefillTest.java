@@ -92,8 +92,10 @@ class RefillTest {
         taken("nightly", 7);
         world.onShardLoss(BackupSpec.OnShardLoss.WAIT);
         assertThat(loseAShard().status().message())
-                .isEqualTo(
-                        "8192 lost slots are closed to clients, because spec.backup.onShardLoss is Wait; set it to Restore or Empty");
+                .startsWith("8192 lost slots are closed to clients, because spec.backup.onShardLoss is Wait")
+                .contains("the data of backup nightly")
+                .contains("--type merge -p '{\"spec\":{\"backup\":{\"onShardLoss\":\"Restore\"}}}'")
+                .endsWith("--type merge -p '{\"spec\":{\"backup\":{\"onShardLoss\":\"Empty\"}}}'");
         assertThat(closedShards()).containsExactly(1);
         assertThat(world.movers).isEmpty();
 
@@ -101,6 +103,25 @@ class RefillTest {
         world.awaitMover();
 
         assertThat(world.job(MoverTask.Restore.class).slots()).isEqualTo(LOST);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"noeviction, true", "volatile-lru, true", "allkeys-lru, false"})
+    void byDefaultOnlyACacheComesBackEmpty(String policy, boolean waits) {
+        taken("nightly", 7);
+        world.onShardLoss(BackupSpec.OnShardLoss.DEFAULT);
+        world.scene.directives.put("maxmemory-policy", policy);
+
+        assertThat(loseAShard().status().unfinishedFill().isPresent()).isEqualTo(waits);
+    }
+
+    @Test
+    void withoutABackupTheStatusOffersNoRefill() {
+        world.onShardLoss(BackupSpec.OnShardLoss.WAIT);
+
+        assertThat(loseAShard().status().message())
+                .contains("has no Completed ValkeyBackup", "Empty")
+                .doesNotContain("Restore");
     }
 
     @Test

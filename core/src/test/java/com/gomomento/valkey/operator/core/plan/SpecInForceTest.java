@@ -135,6 +135,8 @@ class SpecInForceTest {
         "false, EMPTY, RESTORE, RESTORE",
         "false, EMPTY, WAIT, WAIT",
         "false, WAIT, RESTORE, RESTORE",
+        "false, RESTORE, DEFAULT, RESTORE",
+        "true, DEFAULT, EMPTY, DEFAULT",
         "true, RESTORE, EMPTY, RESTORE",
         "false, RESTORE, EMPTY, RESTORE"
     })

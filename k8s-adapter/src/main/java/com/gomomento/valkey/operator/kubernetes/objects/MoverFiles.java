@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.backup.Provenance;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
@@ -36,7 +37,7 @@ final class MoverFiles {
                 .ifPresent(servers ->
                         json.put("cluster", cluster(servers, task.job().user())));
         switch (task.job()) {
-            case MoverTask.Take(Store store, Backup backup) -> ofBackup("backup", store, backup);
+            case MoverTask.Take take -> ofTake(take);
             case MoverTask.Delete(Store store, Backup backup) -> ofBackup("delete", store, backup);
             case MoverTask.Restore restore -> ofRestore(restore);
             case MoverTask.Import(Bootstrap.Source source) -> ofImport(source);
@@ -73,6 +74,20 @@ final class MoverFiles {
     private void addCredentials(Map<String, Object> fields, String volume, String name, String... keys) {
         fields.put("credentialsSecret", name);
         fields.put("credentialsDir", secret(volume, name, true, keys));
+    }
+
+    private void ofTake(MoverTask.Take take) {
+        ofBackup("backup", take.store(), take.backup());
+        Provenance provenance = take.provenance();
+        Map<String, Object> fields = new TreeMap<>(Map.of(
+                "clusterUID", provenance.clusterUid(),
+                "formedAt", provenance.formedAt().toString(),
+                "continues", provenance.continues(),
+                "afterLoss", provenance.afterLoss()));
+        provenance.restoredFrom().ifPresent(name -> fields.put("restoredFrom", name));
+        provenance.goesBackTo().ifPresent(name -> fields.put("goesBackTo", name));
+        json.put("provenance", fields);
+        json.put("mayWrite", take.mayWrite());
     }
 
     private void ofBackup(String action, Store store, Backup backup) {

@@ -59,7 +59,7 @@ final class BackupFields {
                 store(backup),
                 suspended ? Optional.empty() : schedule,
                 kept.orElse(BackupSpec.Retention.FOR_EVER),
-                backup.word("onShardLoss", ON_SHARD_LOSS).orElse(BackupSpec.OnShardLoss.EMPTY),
+                backup.word("onShardLoss", ON_SHARD_LOSS).orElse(BackupSpec.OnShardLoss.DEFAULT),
                 faults.stream().reduce((first, second) -> first + "; " + second)));
     }
 

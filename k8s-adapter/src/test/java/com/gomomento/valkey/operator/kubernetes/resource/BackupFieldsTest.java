@@ -117,6 +117,11 @@ class BackupFieldsTest {
                         new Backup("nightly", "u1", "7", SATURDAY, "orders", false, Optional.of(true), status)));
     }
 
+    @Test
+    void anUnwrittenOnShardLossIsNotEmpty() {
+        assertThat(spec(Map.of()).onShardLoss()).isEqualTo(BackupSpec.OnShardLoss.DEFAULT);
+    }
+
     private static BackupSpec spec(Map<String, Object> fields) {
         Map<String, Object> backup = new HashMap<>(fields);
         backup.put("store", Map.of("volume", Map.of("claimName", "backups")));

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.mover.backup;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.manifest.Manifest;
+import com.gomomento.valkey.operator.mover.manifest.StoredBackups;
 import com.gomomento.valkey.operator.mover.store.Store;
 import com.gomomento.valkey.operator.mover.store.StoreFailure;
 import com.gomomento.valkey.operator.mover.task.Cluster;
@@ -49,6 +50,9 @@ public record BackupTask(Task task, Progress progress) {
             progress.clean(false);
             return run.adopt(earlier.get());
         }
+        if (!task.mayWrite()) {
+            task.provenance().ifPresent(writer -> StoredBackups.requireOwnFolder(task, writer, store));
+        }
         Map<Cluster.Shard, SlotSet> slots = slots(task.cluster());
         progress.clean(false);
         try {
@@ -85,7 +89,8 @@ public record BackupTask(Task task, Progress progress) {
                 cluster.name(),
                 cluster.mode(),
                 shards.getFirst().takenAt(),
-                shards);
+                shards,
+                task.provenance());
     }
 
     /** Each snapshot must have exactly these slots, so the backup covers each slot once. A shard without slots needs no file. */

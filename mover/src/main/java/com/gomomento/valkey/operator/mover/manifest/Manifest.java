@@ -2,10 +2,12 @@ package com.gomomento.valkey.operator.mover.manifest;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.gomomento.valkey.operator.core.backup.Provenance;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.store.Store;
 import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Fields;
+import com.gomomento.valkey.operator.mover.task.ProvenanceFields;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -20,9 +22,16 @@ import java.util.stream.Collectors;
  *
  * @param id the UID of the ValkeyBackup
  * @param takenAt when the first shard's snapshot began: every write before it is in the backup
+ * @param provenance empty if an earlier release has written the backup
  */
 public record Manifest(
-        String id, String namespace, String cluster, Cluster.Mode mode, Instant takenAt, List<Shard> shards) {
+        String id,
+        String namespace,
+        String cluster,
+        Cluster.Mode mode,
+        Instant takenAt,
+        List<Shard> shards,
+        Optional<Provenance> provenance) {
 
     /** Its name in the folder of its backup. */
     public static final String FILE = "manifest.json";
@@ -85,7 +94,8 @@ public record Manifest(
                 fields.text("cluster"),
                 fields.choice("mode", Cluster.Mode.class),
                 fields.time("takenAt"),
-                fields.objects("shards").stream().map(Manifest::shard).toList());
+                fields.objects("shards").stream().map(Manifest::shard).toList(),
+                fields.optionalObject(ProvenanceFields.NAME).map(ProvenanceFields::read));
         if (!coverEachSlotOnce(manifest.shards.stream().map(Shard::slots).toList())) {
             throw new Refusal(location + " is damaged: its shards don't cover each slot exactly once");
         }
@@ -142,6 +152,7 @@ public record Manifest(
                 .put("cluster", cluster)
                 .put("mode", mode == Cluster.Mode.CLUSTER ? "Cluster" : "Standalone")
                 .put("takenAt", takenAt.toString());
+        provenance.ifPresent(known -> ProvenanceFields.write(known, root));
         ArrayNode list = root.putArray("shards");
         for (Shard shard : shards) {
             ObjectNode entry = list.addObject()

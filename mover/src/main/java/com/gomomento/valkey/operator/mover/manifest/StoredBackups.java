@@ -1,46 +1,49 @@
 package com.gomomento.valkey.operator.mover.manifest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.gomomento.valkey.operator.core.backup.BackupFolder;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.backup.Provenance;
 import com.gomomento.valkey.operator.mover.store.Store;
 import com.gomomento.valkey.operator.mover.task.Fields;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.task.StoreSpec;
 import com.gomomento.valkey.operator.mover.task.Task;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
  * The backups in a store, as their manifests describe them.
  *
- * @param readable the newest first
+ * @param location how messages name the store
  * @param unreadable why a manifest was refused, by the name of its backup
  */
-public record StoredBackups(List<Named> readable, SortedMap<String, String> unreadable) {
+public record StoredBackups(String location, List<Named> readable, SortedMap<String, String> unreadable) {
     /** A backup's folder has the name of a ValkeyBackup. Other folders, such as {@code lost+found}, may be closed to the mover. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]*");
 
     private static final int READ_AT_ONCE = 8;
-    private static final int NAMED_IN_A_MESSAGE = 3;
 
-    /** A backup, and the name of its folder. */
-    public record Named(String name, Manifest manifest) {
-        private String cluster() {
-            return manifest.namespace() + "/" + manifest.cluster();
-        }
-
-        private Instant takenAt() {
-            return manifest.takenAt().truncatedTo(ChronoUnit.SECONDS);
+    /**
+     * A backup, and the name of its folder.
+     *
+     * @param note why it was chosen in place of newer ones
+     */
+    public record Named(String name, Manifest manifest, Optional<String> note) {
+        private BackupFolder.Entry entry() {
+            return new BackupFolder.Entry(
+                    name,
+                    manifest.namespace() + "/" + manifest.cluster(),
+                    manifest.takenAt(),
+                    manifest.keys(),
+                    manifest.provenance());
         }
     }
 
@@ -49,13 +52,17 @@ public record StoredBackups(List<Named> readable, SortedMap<String, String> unre
         try (Store store = Store.open(spec)) {
             StoredBackups all = read(store);
             for (Named backup : all.readable) {
-                lines.accept(line(backup.name())
-                        .put("takenAt", backup.takenAt().toString())
-                        .put("cluster", backup.cluster())
+                BackupFolder.Entry entry = backup.entry();
+                ObjectNode line = line(backup.name())
+                        .put(
+                                "takenAt",
+                                entry.takenAt().truncatedTo(ChronoUnit.SECONDS).toString())
+                        .put("cluster", entry.cluster())
                         .put("shards", backup.manifest().shards().size())
-                        .put("keys", backup.manifest().keys())
-                        .put("bytes", backup.manifest().bytes())
-                        .toString());
+                        .put("keys", entry.keys())
+                        .put("bytes", backup.manifest().bytes());
+                entry.flaw().ifPresent(flaw -> line.put("message", flaw));
+                lines.accept(line.toString());
             }
             all.unreadable.forEach(
                     (name, why) -> lines.accept(line(name).put("message", why).toString()));
@@ -66,21 +73,31 @@ public record StoredBackups(List<Named> readable, SortedMap<String, String> unre
         return Fields.JSON.createObjectNode().put("stored", name);
     }
 
-    /** Returns the backup that a restore asks for. The refusal of a wrong name has the right ones. {@code cluster} is {@code namespace/name}. */
-    public static Named find(Task.BackupName wanted, Store store, String cluster) {
+    /** Returns the backup that a restore asks for. The refusal of a wrong name has the right ones. */
+    public static Named find(Task.BackupName wanted, Store store) {
         if (wanted.name().equals(Bootstrap.FromStore.NEWEST)) {
-            return read(store).newest(cluster, store.location(""));
+            return read(store).newest();
         }
         String location = store.location(Manifest.path(wanted.name()));
         Manifest manifest = Manifest.read(store, wanted.name())
                 .orElseThrow(() -> new Refusal(location
                         + " does not exist, so the store has no complete backup of this name; name another backup"
-                        + read(store).choices()));
+                        + read(store).folder().choices()));
         if (!wanted.id().orElse(manifest.id()).equals(manifest.id())) {
             throw new Refusal(location + " belongs to another ValkeyBackup of the same name; "
                     + "to use it all the same, restore by store and name");
         }
-        return new Named(wanted.name(), manifest);
+        return new Named(wanted.name(), manifest, Optional.empty());
+    }
+
+    /** Throws a {@link Refusal} if the backup of this task would be a cluster's first one in the folder of another cluster. */
+    public static void requireOwnFolder(Task task, Provenance writer, Store store) {
+        String cluster = task.cluster().namespace() + "/" + task.cluster().name();
+        Optional<String> refusal =
+                read(store).folder().refusal(task.backup().orElseThrow().name(), cluster, writer);
+        if (refusal.isPresent()) {
+            throw new Refusal(refusal.get());
+        }
     }
 
     private static StoredBackups read(Store store) {
@@ -89,48 +106,34 @@ public record StoredBackups(List<Named> readable, SortedMap<String, String> unre
                 .filter(NAME.asMatchPredicate())
                 .gather(Gatherers.mapConcurrent(READ_AT_ONCE, name -> {
                     try {
-                        return Manifest.read(store, name).map(manifest -> new Named(name, manifest));
+                        return Manifest.read(store, name).map(manifest -> new Named(name, manifest, Optional.empty()));
                     } catch (Refusal e) {
                         unreadable.put(name, String.valueOf(e.getMessage()));
                         return Optional.<Named>empty();
                     }
                 }))
                 .flatMap(Optional::stream)
-                .sorted(Comparator.comparing((Named backup) -> backup.manifest().takenAt())
-                        .thenComparing(Named::name)
-                        .reversed())
                 .toList();
-        return new StoredBackups(readable, unreadable);
+        return new StoredBackups(store.location(""), readable, unreadable);
     }
 
-    /** Clusters may share a store, and one must not get another's data by chance. */
-    private Named newest(String cluster, String location) {
+    private BackupFolder folder() {
+        return new BackupFolder(location, readable.stream().map(Named::entry).toList());
+    }
+
+    private Named newest() {
         if (!unreadable.isEmpty()) {
-            throw new Refusal("the newest backup is not known, so name one" + choices() + "; "
+            throw new Refusal("the newest backup is not known, so name one" + folder().choices() + "; "
                     + unreadable.firstEntry().getValue());
         }
-        if (readable.isEmpty()) {
-            throw new Refusal(location + " has no backup; correct spec.bootstrap.restore.store");
-        }
-        List<String> clusters = readable.stream().map(Named::cluster).distinct().toList();
-        if (clusters.size() > 1 && !clusters.contains(cluster)) {
-            throw new Refusal(location + " has the backups of " + clusters.size() + " clusters, and none is " + cluster
-                    + "; name a backup" + choices());
-        }
-        return readable.stream()
-                .filter(backup -> clusters.size() == 1 || backup.cluster().equals(cluster))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private String choices() {
-        return readable.isEmpty()
-                ? ""
-                : readable.stream()
-                        .limit(NAMED_IN_A_MESSAGE)
-                        .map(backup -> backup.name() + " (" + backup.takenAt() + ", "
-                                + backup.manifest().keys() + " keys)")
-                        .collect(Collectors.joining(
-                                ", ", ", such as ", "; kubectl valkey backups lists all " + readable.size()));
+        return switch (folder().newest()) {
+            case BackupFolder.Unclear(String question) -> throw new Refusal(question);
+            case BackupFolder.Found(String name, Optional<String> note) ->
+                readable.stream()
+                        .filter(backup -> backup.name().equals(name))
+                        .map(backup -> new Named(name, backup.manifest(), note))
+                        .findFirst()
+                        .orElseThrow();
+        };
     }
 }

@@ -31,16 +31,18 @@ public record RestoreTask(Task task, Progress progress) {
         progress.clean(task.checked());
         SlotSet slots = task.slots().orElse(SlotSet.ALL);
         try (Store store = Store.open(task.store())) {
+            Optional<StoredBackups.Named> backup = task.backup().map(_ -> backup(store));
             Optional<PlainFiles> plain =
-                    task.backup().isPresent() ? Optional.empty() : Optional.of(PlainFiles.of(task.files(), store));
+                    backup.isPresent() ? Optional.empty() : Optional.of(PlainFiles.of(task.files(), store));
             List<RestoreFile> files = plain.isPresent()
                     ? plain.get().paths().stream()
                             .map(path -> RestoreFile.plain(path, store, slots))
                             .toList()
-                    : RestoreFile.ofBackup(backup(store), store, slots);
+                    : RestoreFile.ofBackup(backup.orElseThrow(), store, slots);
             progress.totalBytes(files.stream().mapToLong(RestoreFile::bytes).sum());
             boolean appendOnly = plain.filter(PlainFiles::appendOnly).isPresent();
             List<String> notes = new ArrayList<>(appendOnly ? replay(files, store) : copy(files, slots, store));
+            backup.flatMap(StoredBackups.Named::note).ifPresent(notes::addFirst);
             plain.ifPresent(found -> notes.addAll(found.notes()));
             progress.message(String.join("; ", notes));
         }
@@ -65,10 +67,7 @@ public record RestoreTask(Task task, Progress progress) {
     }
 
     private StoredBackups.Named backup(Store store) {
-        StoredBackups.Named found = StoredBackups.find(
-                task.backup().orElseThrow(),
-                store,
-                task.cluster().namespace() + "/" + task.cluster().name());
+        StoredBackups.Named found = StoredBackups.find(task.backup().orElseThrow(), store);
         progress.backup(found.name());
         return found;
     }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.task;
 
+import com.gomomento.valkey.operator.core.backup.Provenance;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -74,6 +75,16 @@ public final class Task {
     public Optional<BackupName> backup() {
         return fields.optionalObject("backup")
                 .map(backup -> new BackupName(backup.text("name"), backup.optionalText("id")));
+    }
+
+    /** Returns what a new backup's manifest says of its data. The task of an earlier release's operator has none. */
+    public Optional<Provenance> provenance() {
+        return fields.optionalObject(ProvenanceFields.NAME).map(ProvenanceFields::read);
+    }
+
+    /** True if a backup may be written whatever else the store holds. */
+    public boolean mayWrite() {
+        return fields.optionalFlag("mayWrite").orElse(false);
     }
 
     /** Returns the plain RDB files to restore, as paths below the store's prefix. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.backup.Provenance;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.store.Store;
 import com.gomomento.valkey.operator.mover.task.Cluster;
@@ -35,21 +36,37 @@ class StoredBackupsTest {
         write("a", "orders", 2);
         Files.createDirectory(folder.resolve("unfinished"));
 
-        assertThat(newest("copy")).isEqualTo("a");
+        assertThat(newest()).isEqualTo("a");
+    }
+
+    /** A second drill has the name of the first, and would get the old data that the first one has written. */
+    @Test
+    void aSharedStoreHasNoNewestBackup() throws IOException {
+        write("b", "orders", 1);
+        write("a", "drill", 2);
+
+        assertThatThrownBy(this::newest).hasMessageContainingAll("several clusters", "shop/orders", "shop/drill");
     }
 
     @Test
-    void aSharedStoreGivesAClusterOnlyItsOwnBackups() throws IOException {
-        write("b", "orders", 1);
-        write("a", "jobs", 2);
+    void aManifestKeepsWhyItsBackupIsNotTheNewest() throws IOException {
+        Provenance lost =
+                new Provenance("uid", Instant.EPOCH, List.of("older"), Optional.of("first"), true, Optional.of("b"));
+        write("a", "orders", 2, Optional.of(lost));
+        List<String> lines = new ArrayList<>();
 
-        assertThat(newest("orders")).isEqualTo("b");
-        assertThatThrownBy(() -> newest("copy")).hasMessageContaining("the backups of 2 clusters");
+        StoredBackups.print(spec, lines::add);
+
+        assertThat(lines).singleElement().asString().contains("DataLost");
+        assertThatThrownBy(this::newest).hasMessageContaining("DataLost");
+        try (Store store = Store.open(spec)) {
+            assertThat(Manifest.read(store, "a").orElseThrow().provenance()).contains(lost);
+        }
     }
 
     @Test
     void aManifestThatCannotBeReadIsListedAndMayBeTheNewest() throws IOException {
-        assertThatThrownBy(() -> newest("orders")).hasMessageContaining("has no backup");
+        assertThatThrownBy(this::newest).hasMessageContaining("has no backup");
         write("a", "orders", 1);
         Files.writeString(Files.createDirectory(folder.resolve("b")).resolve(Manifest.FILE), "{\"format\": 2}");
         List<String> lines = new ArrayList<>();
@@ -59,23 +76,26 @@ class StoredBackupsTest {
         assertThat(lines).hasSize(2);
         assertThat(lines.getFirst()).contains("1970-01-01T00:00:01Z", "shop/orders");
         assertThat(lines.getLast()).contains("has format 2");
-        assertThatThrownBy(() -> newest("orders")).hasMessageContaining("the newest backup is not known");
+        assertThatThrownBy(this::newest).hasMessageContaining("the newest backup is not known");
     }
 
-    private String newest(String name) {
+    private String newest() {
         try (Store store = Store.open(spec)) {
-            return StoredBackups.find(
-                            new Task.BackupName(Bootstrap.FromStore.NEWEST, Optional.empty()), store, "shop/" + name)
+            return StoredBackups.find(new Task.BackupName(Bootstrap.FromStore.NEWEST, Optional.empty()), store)
                     .name();
         }
     }
 
     private void write(String name, String cluster, long second) throws IOException {
+        write(name, cluster, second, Optional.empty());
+    }
+
+    private void write(String name, String cluster, long second, Optional<Provenance> provenance) throws IOException {
         Instant at = Instant.ofEpochSecond(second);
         Manifest.Shard shard =
                 new Manifest.Shard(0, SlotSet.ALL, "file", 1, "0".repeat(64), at, "9.1.0", 80, List.of(), List.of(), 1);
         Files.write(
                 Files.createDirectory(folder.resolve(name)).resolve(Manifest.FILE),
-                new Manifest("id", "shop", cluster, Cluster.Mode.CLUSTER, at, List.of(shard)).toJson());
+                new Manifest("id", "shop", cluster, Cluster.Mode.CLUSTER, at, List.of(shard), provenance).toJson());
     }
 }

@@ -37,6 +37,11 @@ public record Backups(Scenario scenario) {
     /** Like {@link #s3(SeaweedFs)}, for a server that several scenarios share. */
     public Map<String, Object> s3(SeaweedFs server, String prefix) {
         secretKey(SeaweedFs.SECRET_KEY);
+        return store(server, prefix);
+    }
+
+    /** Like {@link #s3(SeaweedFs, String)}, for a namespace that has the {@link #secretKey} already. */
+    public static Map<String, Object> store(SeaweedFs server, String prefix) {
         return Map.of(
                 "s3",
                 Map.of(
@@ -50,7 +55,8 @@ public record Backups(Scenario scenario) {
                         Map.of("name", CREDENTIALS)));
     }
 
-    void secretKey(String key) {
+    /** Writes the Secret with the credentials for the S3 server. */
+    public void secretKey(String key) {
         scenario.secret(CREDENTIALS, Map.of("AWS_ACCESS_KEY_ID", SeaweedFs.ACCESS_KEY, "AWS_SECRET_ACCESS_KEY", key));
     }
 

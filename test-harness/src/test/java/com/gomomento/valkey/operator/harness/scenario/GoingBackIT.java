@@ -74,6 +74,12 @@ class GoingBackIT {
                 .doesNotContain(shop.operatorLogin().password());
         assertThat(kubectl(scenario, "valkey explain shop -f " + report)).contains("DataLost since");
 
+        String loss = backups.condition(shop, "DataLost");
+        shop.annotate("valkey.gomomento.com/acknowledge-data-loss", loss.substring(loss.lastIndexOf('=') + 1));
+        Patience.until(
+                LIMIT,
+                "the acknowledgement",
+                () -> backups.condition(shop, "DataLost").isEmpty());
         backups.take("latest", shop);
         ValkeyClusterHandle copy = scenario.handle("copy")
                 .create(Backups.spec(

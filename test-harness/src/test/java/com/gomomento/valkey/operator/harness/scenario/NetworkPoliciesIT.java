@@ -66,10 +66,10 @@ class NetworkPoliciesIT {
                         .replace("port: 443", "port: " + store.port()));
             }
             Backups backups = new Backups(scenario);
-            Map<String, Object> more = Map.of("backup", Map.of("store", byName(backups, store)));
-            ValkeyClusterHandle orders =
-                    scenario.handle("orders").create(Backups.spec(scenario.plainConfig(), 2, 1, more));
-            Standalone jobs = Standalone.create(scenario, Door.USUAL, Backups.spec(withExporter(scenario), 1, 1, more));
+            ValkeyClusterHandle orders = scenario.handle("orders")
+                    .create(Backups.spec(scenario.plainConfig(), 2, 1, backup("orders", backups, store)));
+            Standalone jobs = Standalone.create(
+                    scenario, Door.USUAL, Backups.spec(withExporter(scenario), 1, 1, backup("jobs", backups, store)));
             Pod client = idlePod(scenario, network);
             Pod stranger = idlePod(elsewhere, network);
             scenario.check(orders).settled(LIMIT);
@@ -173,11 +173,11 @@ class NetworkPoliciesIT {
     }
 
     /** CoreDNS answers this name with the address in it. So the mover needs DNS, as it does for a real store. */
-    private static Map<String, Object> byName(Backups backups, SeaweedFs store) {
+    private static Map<String, Object> backup(String prefix, Backups backups, SeaweedFs store) {
         Map<Object, Object> s3 = new HashMap<>(
-                (Map<?, ?>) Objects.requireNonNull(backups.s3(store).get("s3")));
+                (Map<?, ?>) Objects.requireNonNull(backups.s3(store, prefix).get("s3")));
         s3.put("endpoint", "http://10-244-0-1.default.pod.cluster.local:" + store.port());
-        return Map.of("s3", s3);
+        return Map.of("backup", Map.of("store", Map.of("s3", s3)));
     }
 
     private static String withExporter(Scenario scenario) {

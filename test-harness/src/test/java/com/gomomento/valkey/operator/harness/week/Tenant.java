@@ -37,7 +37,7 @@ final class Tenant implements AutoCloseable {
     private final Scenario scenario;
     private final BaseConfig base;
     private final Authority authority;
-    private final Map<String, Object> store;
+    private final SeaweedFs s3;
     private final TenantBackups backups;
     private final Door door;
     private volatile Specs specs;
@@ -53,7 +53,8 @@ final class Tenant implements AutoCloseable {
         this.authority = authority;
         this.specs = specs;
         Shape shape = specs.shape();
-        this.store = new Backups(scenario).s3(s3, scenario.namespace());
+        this.s3 = s3;
+        new Backups(scenario).secretKey(SeaweedFs.SECRET_KEY);
         this.backups = new TenantBackups(scenario);
         Door login = shape.has(Feature.USERS) ? Door.TESTER : Door.OPEN;
         this.door = shape.has(Feature.TLS) ? login.over(authority.trusted()) : login;
@@ -168,7 +169,7 @@ final class Tenant implements AutoCloseable {
                 applyCluster(spec -> {
                     spec.putAll(Map.of("configRef", "mistyped", "replicasPerShard", 0));
                     spec.remove("storage");
-                    spec.replace("backup", Map.of("store", store, "retention", Map.of("count", 1)));
+                    spec.replace("backup", Map.of("store", store(), "retention", Map.of("count", 1)));
                 });
             case BREAK_INPUT -> breakInput(day);
             case WRONG_IMAGE -> {
@@ -273,8 +274,13 @@ final class Tenant implements AutoCloseable {
         }
     }
 
+    /** A restore or an import makes a cluster with another name, which needs a folder of its own. */
+    private Map<String, Object> store() {
+        return Backups.store(s3, scenario.namespace() + "/" + specs.name());
+    }
+
     private void applyCluster(Consumer<Map<String, Object>> edit) {
-        Map<String, Object> spec = specs.cluster(scenario.fullRole(), store);
+        Map<String, Object> spec = specs.cluster(scenario.fullRole(), store());
         bootstrap.ifPresent(first -> spec.put("bootstrap", first));
         edit.accept(spec);
         apply(Manifests.object(ValkeyKind.CLUSTER, scenario.namespace(), specs.name(), spec));

@@ -2,12 +2,15 @@ package com.gomomento.valkey.operator.core.plan.backup;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.backup.BackupFolder;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.backup.Store;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
@@ -152,12 +155,28 @@ public final class BackupRuns {
                             Optional.empty(),
                             false));
         } else if (!write(backup, pending(backup.status(), message))) {
-            MoverTask.Take job = new MoverTask.Take(Expiry.store(backup, situation.spec()), backup);
+            MoverTask.Take job = take(backup);
             actions.add(new BackupAction.Start(MoverShards.of(SlotSet.ALL, situation)
                     .orElseThrow()
                     .task(token(backup).orElseThrow(), job, 0, situation)));
         }
         return true;
+    }
+
+    private MoverTask.Take take(Backup backup) {
+        Store store = Expiry.store(backup, situation.spec());
+        ClusterKey key = situation.metadata().key();
+        boolean shares = situation
+                .metadata()
+                .annotation(BackupFolder.SHARE)
+                .map(String::strip)
+                .equals(Optional.of(key.namespace() + "/" + key.name()));
+        // This spares the mover the manifests of the whole folder at each backup.
+        boolean hasWritten = view.good(situation.metadata().uid()).stream()
+                .anyMatch(own -> !Backup.isUndoName(own.name())
+                        && own.status().origin().orElseThrow().store().isSamePlace(store));
+        return new MoverTask.Take(
+                store, backup, DataHistory.provenance(backup, store, situation), shares || hasWritten);
     }
 
     private void follow(Backup backup, Mover mover) {

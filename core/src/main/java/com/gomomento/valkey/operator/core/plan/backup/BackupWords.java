@@ -53,9 +53,12 @@ final class BackupWords {
 
     /** Returns the sentence by which the condition {@code DataLost} says how old the data of a refill is. */
     static String age(FillSource.Known source, Situation situation) {
-        List<String> files = source.job() instanceof MoverTask.Restore restore ? restore.files() : List.of();
-        return "the " + lost(situation) + " get the data of " + source(source.name(), files)
+        return "the " + lost(situation) + " get the data of " + source(source)
                 + source.takenAt().map(at -> age(at, situation)).orElse("");
+    }
+
+    static String source(FillSource.Known source) {
+        return source(source.name(), source.job() instanceof MoverTask.Restore restore ? restore.files() : List.of());
     }
 
     /** Returns a name for a backup, or for the plain files that a cluster began with. */

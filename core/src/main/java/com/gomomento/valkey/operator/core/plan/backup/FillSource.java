@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.Store;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
@@ -66,11 +67,22 @@ sealed interface FillSource {
     }
 
     private static FillSource ofRefill(SlotSet slots, Fill fill, Situation situation) {
-        if (Filling.onShardLoss(situation) == BackupSpec.OnShardLoss.WAIT) {
-            return new Awaited(BackupWords.lost(slots, situation)
-                    + " are closed to clients, because spec.backup.onShardLoss is Wait;"
-                    + " set it to Restore or Empty");
+        FillSource source = ofLastBackup(slots, fill, situation);
+        if (Filling.onShardLoss(situation) != BackupSpec.OnShardLoss.WAIT) {
+            return source;
         }
+        ClusterKey key = situation.metadata().key();
+        String refill = source instanceof Known known
+                ? "; to give them the data of " + BackupWords.source(known)
+                        + known.takenAt().map(at -> ", taken at " + at).orElse("") + ": "
+                        + BackupSpec.commandFor("Restore", key)
+                : ", and the cluster has no Completed ValkeyBackup";
+        return new Awaited(BackupWords.lost(slots, situation)
+                + " are closed to clients, because spec.backup.onShardLoss is Wait" + refill
+                + "; to serve them without their keys: " + BackupSpec.commandFor("Empty", key));
+    }
+
+    private static FillSource ofLastBackup(SlotSet slots, Fill fill, Situation situation) {
         Optional<Ancestry.Source> first = DataHistory.ancestry(situation).source();
         List<Backup> good = DataHistory.goodBackups(situation);
         String what = "restoring " + BackupWords.lost(slots, situation) + " from ";
@@ -135,7 +147,7 @@ sealed interface FillSource {
 
     private static String newest(BackupView view) {
         return view.backups().reversed().stream()
-                .filter(Backup::isGood)
+                .filter(backup -> backup.isGood() && !Backup.isUndoName(backup.name()))
                 .findFirst()
                 .map(backup -> "; the newest one of this cluster's name is " + backup.name() + ", taken at "
                         + backup.takenOrCreatedAt())

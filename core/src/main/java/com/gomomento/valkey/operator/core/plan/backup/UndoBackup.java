@@ -3,12 +3,8 @@ package com.gomomento.valkey.operator.core.plan.backup;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
-import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -16,9 +12,6 @@ import java.util.Optional;
  * only read from before its first snapshot until the request ends, so it has every write that was acknowledged.
  */
 public record UndoBackup(RestoreRequest request, Situation situation) {
-
-    private static final DateTimeFormatter SECOND =
-            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /** Returns what the backup would wait for, as a clause. Clients keep writing meanwhile. */
     static Optional<String> obstacle(Situation situation) {
@@ -33,9 +26,7 @@ public record UndoBackup(RestoreRequest request, Situation situation) {
 
     /** Returns the request with which clients lose the right to write. */
     static RestoreRequest begin(RestoreRequest request, Situation situation) {
-        String name = situation.metadata().key().name() + "-before-restore-"
-                + SECOND.format(request.latest().orElseThrow()) + "-"
-                + Fingerprint.of(request.text()).hex().substring(0, 5);
+        String name = Backup.undoName(situation.metadata().key().name(), request);
         return request.in(RestoreRequest.State.BACKING_UP, progress(request, ""))
                 .afterCheck(request.checked(), Optional.of(name), 0);
     }

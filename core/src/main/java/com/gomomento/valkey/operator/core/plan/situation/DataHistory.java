@@ -7,9 +7,12 @@ import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.backup.Provenance;
+import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.time.Instant;
@@ -65,6 +68,26 @@ public final class DataHistory {
                         .orElseGet(() -> ofFirstFill(fill, noted, named(asked(cluster, kubernetes.backups()), fill))))
                 .orElse(noted);
         return shortened(whole, kubernetes.backups());
+    }
+
+    /** Returns what the manifest of a backup says of its data, if a mover takes it now into this store. */
+    public static Provenance provenance(Backup backup, Store store, Situation situation) {
+        ClusterDeclaration cluster = situation.metadata().declaration();
+        Ancestry ancestry = ancestry(situation);
+        return new Provenance(
+                cluster.uid(),
+                cluster.formedAt().orElse(backup.createdAt()),
+                ancestry.ancestors().stream()
+                        .filter(ancestor -> ancestor.name().equals(cluster.key().name()))
+                        .map(Ancestry.Ancestor::uid)
+                        .toList(),
+                ancestry.source()
+                        .filter(source -> source.store().isSamePlace(store))
+                        .flatMap(Ancestry.Source::name),
+                situation.cluster().published().flatMap(ClusterStatus::loss).isPresent(),
+                Filling.readOnlyRequest(situation)
+                        .filter(request -> request.undoBackup().equals(Optional.of(backup.name())))
+                        .map(RestoreRequest::backup));
     }
 
     /** Returns the names of the other clusters whose ValkeyBackups may hold this cluster's data. */

@@ -55,9 +55,17 @@ public final class Filling {
         return readOnlyRequest(situation).isPresent();
     }
 
-    /** Returns what the user wants for slots whose data is lost. */
+    /** Returns what the user wants for slots whose data is lost; never {@code DEFAULT}. */
     public static BackupSpec.OnShardLoss onShardLoss(Situation situation) {
-        return situation.spec().backup().map(BackupSpec::onShardLoss).orElse(BackupSpec.OnShardLoss.EMPTY);
+        BackupSpec.OnShardLoss written =
+                situation.spec().backup().map(BackupSpec::onShardLoss).orElse(BackupSpec.OnShardLoss.EMPTY);
+        if (written != BackupSpec.OnShardLoss.DEFAULT) {
+            return written;
+        }
+        // The clients of a cache that may evict any key expect missing keys.
+        return MemoryFit.evicts(situation.spec().resolved())
+                ? BackupSpec.OnShardLoss.EMPTY
+                : BackupSpec.OnShardLoss.WAIT;
     }
 
     /** Returns the end of a sentence about slots whose data is lost, if they simply come back. */

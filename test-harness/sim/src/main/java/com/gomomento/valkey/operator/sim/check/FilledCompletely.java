@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.sim.check;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -37,16 +38,18 @@ public final class FilledCompletely extends Invariant {
     private record Ended(String clusterUid, Instant at, Map<Long, Long> keys) {}
 
     private final Sources sources;
+    private final boolean evicts;
     private final List<Ended> ended = new ArrayList<>();
     private final Map<ClusterStatus, Instant> lookedAt = new HashMap<>();
     private final Map<String, Set<Long>> insured = new TreeMap<>();
     private final Map<String, Long> waivedMillis = new TreeMap<>();
     private final Map<String, String> undoBackups = new TreeMap<>();
 
-    /** Checks the world that {@code truth} and {@code sources} show. */
-    public FilledCompletely(Truth truth, Sources sources) {
+    /** Checks the world that {@code truth} and {@code sources} show. {@code evicts} says that its clusters are caches. */
+    public FilledCompletely(Truth truth, Sources sources, boolean evicts) {
         super("S27 Filled completely", truth);
         this.sources = sources;
+        this.evicts = evicts;
         truth.api().listen(change -> {
             if (change.deleted()
                     && change.object().key().kind() == Kind.BACKUP
@@ -54,6 +57,10 @@ public final class FilledCompletely extends Invariant {
                 waive(change.object().backup().status().origin().orElseThrow().clusterUid());
             }
         });
+    }
+
+    private boolean acceptsEmpty(Stored cluster) {
+        return cluster.cluster().spec().data().onShardLoss(evicts) == BackupSpec.OnShardLoss.EMPTY;
     }
 
     private void waive(String clusterUid) {
@@ -107,7 +114,7 @@ public final class FilledCompletely extends Invariant {
     }
 
     private void checkKeys(Stored cluster, Fill fill, Instant since) {
-        if (fill.lost().isPresent() && (cluster.cluster().spec().data().acceptsEmpty() || isWaived(cluster.uid()))) {
+        if (fill.lost().isPresent() && (acceptsEmpty(cluster) || isWaived(cluster.uid()))) {
             return;
         }
         SlotSet slots = fill.lost().map(Fill.Lost::slots).orElse(SlotSet.ALL);
@@ -172,7 +179,7 @@ public final class FilledCompletely extends Invariant {
     @Override
     public void moment() {
         for (Stored cluster : truth().clusters()) {
-            if (cluster.cluster().spec().data().acceptsEmpty()) {
+            if (acceptsEmpty(cluster)) {
                 waive(cluster.uid());
             } else if (RestoredOnce.isUnderWay(cluster)) {
                 insured.remove(cluster.uid());

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.backup.BackupFolder;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
@@ -118,14 +119,22 @@ public record DataSpec(
         return new DataSpec(backup, bootstrap, retries, storage, skipped, annotations, other);
     }
 
-    /** True if lost slots are to come back without their keys. */
-    public boolean acceptsEmpty() {
-        return backup.filter(spec -> spec.onShardLoss() != BackupSpec.OnShardLoss.EMPTY)
-                .isEmpty();
+    /** Returns what the manual promises for lost slots. {@code evicts} says that the servers have an {@code allkeys-} policy. */
+    public BackupSpec.OnShardLoss onShardLoss(boolean evicts) {
+        BackupSpec.OnShardLoss unwritten = evicts ? BackupSpec.OnShardLoss.EMPTY : BackupSpec.OnShardLoss.WAIT;
+        return backup.map(BackupSpec::onShardLoss)
+                .map(choice -> choice == BackupSpec.OnShardLoss.DEFAULT ? unwritten : choice)
+                .orElse(BackupSpec.OnShardLoss.EMPTY);
     }
 
     ClusterDeclaration addTo(ClusterDeclaration cluster) {
         Map<String, String> requests = new TreeMap<>(annotations);
+        if (backup.isPresent()) {
+            // All clusters of a world write into one folder, so their users allow that unless a test says otherwise.
+            requests.putIfAbsent(
+                    BackupFolder.SHARE,
+                    cluster.key().namespace() + "/" + cluster.key().name());
+        }
         if (retries > 0) {
             requests.put(Fill.RETRY, Integer.toString(retries));
         }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.mover;
 
+import com.gomomento.valkey.operator.core.backup.BackupFolder;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
@@ -72,10 +73,7 @@ final class FillJob implements Job {
 
     private boolean read(MoverTask.Restore restore) {
         mover.reachStore();
-        backup = restore.name()
-                .flatMap(name -> name.equals(Bootstrap.FromStore.NEWEST)
-                        ? sources.bucket().newest()
-                        : Optional.of(name));
+        backup = restore.name().map(name -> name.equals(Bootstrap.FromStore.NEWEST) ? newest() : name);
         backup.flatMap(sources.bucket()::manifest)
                 .filter(manifest -> restore.id().map(manifest.id()::equals).orElse(true))
                 .orElseThrow(() -> Failure.refusal("the store has no such backup"))
@@ -86,6 +84,13 @@ final class FillJob implements Job {
                     }
                 });
         return true;
+    }
+
+    private String newest() {
+        return switch (sources.bucket().folder().newest()) {
+            case BackupFolder.Found found -> found.name();
+            case BackupFolder.Unclear(String question) -> throw Failure.refusal(question);
+        };
     }
 
     private boolean isChecked() {

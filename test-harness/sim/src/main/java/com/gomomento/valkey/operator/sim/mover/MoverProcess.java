@@ -177,7 +177,7 @@ public final class MoverProcess {
 
     private void start() {
         Job work = switch (task.job()) {
-            case MoverTask.Take take -> new TakeJob(this, take.backup(), sources.bucket());
+            case MoverTask.Take take -> new TakeJob(this, take, sources.bucket());
             case MoverTask.Delete delete -> new DeleteJob(this, delete.backup(), sources.bucket());
             case MoverTask.Restore _, MoverTask.Import _ -> new FillJob(this, task.job(), sources);
         };

@@ -17,7 +17,9 @@ import java.util.function.BooleanSupplier;
 final class TakeJob implements Job {
 
     private final MoverProcess mover;
+    private final MoverTask.Take job;
     private final Backup backup;
+    private final String cluster;
     private final Bucket bucket;
     private final List<SlotSet> slots = new ArrayList<>();
     private final SortedMap<Long, Long> keys = new TreeMap<>();
@@ -26,9 +28,11 @@ final class TakeJob implements Job {
     private Instant takenAt = Instant.EPOCH;
     private boolean hasRead;
 
-    TakeJob(MoverProcess mover, Backup backup, Bucket bucket) {
+    TakeJob(MoverProcess mover, MoverTask.Take job, Bucket bucket) {
         this.mover = mover;
-        this.backup = backup;
+        this.job = job;
+        this.backup = job.backup();
+        this.cluster = mover.pod().key().namespace() + "/" + backup.clusterRef();
         this.bucket = bucket;
     }
 
@@ -49,6 +53,12 @@ final class TakeJob implements Job {
         whole = bucket.manifest(backup.name());
         if (whole.filter(manifest -> !manifest.id().equals(backup.uid())).isPresent()) {
             throw Failure.refusal("the folder already holds another backup");
+        }
+        if (whole.isEmpty() && !job.mayWrite()) {
+            Optional<String> refusal = bucket.folder().refusal(backup.name(), cluster, job.provenance());
+            if (refusal.isPresent()) {
+                throw Failure.refusal(refusal.get());
+            }
         }
         hasRead = true;
         if (whole.isEmpty()) {
@@ -104,7 +114,8 @@ final class TakeJob implements Job {
 
     private boolean finish() {
         mover.reachStore();
-        Bucket.Manifest manifest = new Bucket.Manifest(backup.uid(), takenAt, slots, keys);
+        Bucket.Manifest manifest =
+                new Bucket.Manifest(backup.uid(), cluster, Optional.of(job.provenance()), takenAt, slots, keys);
         if (!bucket.finish(backup.name(), manifest, mover.uid())) {
             throw new Failure("another mover has taken over the folder");
         }

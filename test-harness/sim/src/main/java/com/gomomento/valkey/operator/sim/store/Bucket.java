@@ -1,10 +1,11 @@
 package com.gomomento.valkey.operator.sim.store;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.BackupFolder;
+import com.gomomento.valkey.operator.core.backup.Provenance;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,10 +22,18 @@ public final class Bucket {
      * A whole backup.
      *
      * @param id UID of its ValkeyBackup
+     * @param cluster {@code namespace/name}
+     * @param provenance empty if an earlier release has written it
      * @param slots of each of its files
      * @param keys the version of each key, by {@code slot << 32 | key}
      */
-    public record Manifest(String id, Instant takenAt, List<SlotSet> slots, SortedMap<Long, Long> keys) {}
+    public record Manifest(
+            String id,
+            String cluster,
+            Optional<Provenance> provenance,
+            Instant takenAt,
+            List<SlotSet> slots,
+            SortedMap<Long, Long> keys) {}
 
     private final Map<String, Manifest> manifests = new TreeMap<>();
     private final Map<String, Manifest> everWritten = new TreeMap<>();
@@ -54,11 +63,18 @@ public final class Bucket {
         return Optional.ofNullable(manifests.get(name));
     }
 
-    /** Returns the name of the newest backup. */
-    public Optional<String> newest() {
-        return manifests.entrySet().stream()
-                .max(Comparator.comparing(entry -> entry.getValue().takenAt()))
-                .map(Map.Entry::getKey);
+    /** Returns the whole backups, as a mover lists them. */
+    public BackupFolder folder() {
+        return new BackupFolder(
+                STORE.location(""),
+                manifests.entrySet().stream()
+                        .map(entry -> new BackupFolder.Entry(
+                                entry.getKey(),
+                                entry.getValue().cluster(),
+                                entry.getValue().takenAt(),
+                                entry.getValue().keys().size(),
+                                entry.getValue().provenance()))
+                        .toList());
     }
 
     /** Returns the backup that a folder last had, even if it is deleted by now. For checks only. */

@@ -25,6 +25,9 @@ final class BackupScenarios {
     /** A cluster needs this long to form and to take a first backup. */
     private static final long BACKED_UP_MILLIS = 25_000;
 
+    private static final List<BackupSpec.OnShardLoss> WRITTEN =
+            List.of(BackupSpec.OnShardLoss.EMPTY, BackupSpec.OnShardLoss.RESTORE, BackupSpec.OnShardLoss.WAIT);
+
     private BackupScenarios() {}
 
     /** The names of scheduled backups allow one a minute at most. */
@@ -75,7 +78,7 @@ final class BackupScenarios {
                 Bucket.STORE,
                 dice.chance(800) ? Optional.of(new EveryMinute(10 + dice.below(15))) : Optional.empty(),
                 retention(dice),
-                onShardLoss(dice),
+                unwrittenIfWait(onShardLoss(dice)),
                 Optional.empty());
 
         Optional<Bootstrap> bootstrap = switch (dice.below(8)) {
@@ -126,6 +129,11 @@ final class BackupScenarios {
     }
 
     static BackupSpec.OnShardLoss onShardLoss(Dice dice) {
-        return dice.chance(300) ? BackupSpec.OnShardLoss.RESTORE : dice.pick(List.of(BackupSpec.OnShardLoss.values()));
+        return dice.chance(300) ? BackupSpec.OnShardLoss.RESTORE : dice.pick(WRITTEN);
+    }
+
+    /** Most clusters wait by default. Users write the word only when they change their minds. */
+    private static BackupSpec.OnShardLoss unwrittenIfWait(BackupSpec.OnShardLoss choice) {
+        return choice == BackupSpec.OnShardLoss.WAIT ? BackupSpec.OnShardLoss.DEFAULT : choice;
     }
 }

@@ -56,7 +56,13 @@ final class BackupUsers {
             bucket.begin(id, "earlier");
             bucket.finish(
                     key.name(),
-                    new Bucket.Manifest(id, takenAt, List.of(SlotSet.ALL), ImportSource.someKeys()),
+                    new Bucket.Manifest(
+                            id,
+                            key.namespace() + "/" + plan.key().name(),
+                            Optional.empty(),
+                            takenAt,
+                            List.of(SlotSet.ALL),
+                            ImportSource.someKeys()),
                     "earlier");
         }
         restores.begin();
@@ -98,7 +104,8 @@ final class BackupUsers {
 
     private void answer(Stored cluster, Fill fill) {
         DataSpec data = cluster.cluster().spec().data();
-        if (fill.lost().isPresent() && data.backup().orElseThrow().onShardLoss() == BackupSpec.OnShardLoss.WAIT) {
+        if (fill.lost().isPresent()
+                && data.onShardLoss(world.scenario().memory().evicts()) == BackupSpec.OnShardLoss.WAIT) {
             choose(cluster, dice.chance(700) ? BackupSpec.OnShardLoss.RESTORE : BackupSpec.OnShardLoss.EMPTY);
         } else if (fill.state() == Fill.State.FOLLOWING
                 && data.bootstrap().orElseThrow() instanceof Bootstrap.Import wish) {
@@ -112,6 +119,11 @@ final class BackupUsers {
                     data.with(new Bootstrap.FromBackup(BackupScenarios.earlierBackup(key(cluster)), Optional.empty())));
         } else if (fill.state() == Fill.State.FAILED && fill.inPlace().isPresent() && dice.chance(500)) {
             restores.ask(cluster, fill.inPlace().get().undoBackup());
+        } else if (fill.state() == Fill.State.FAILED && fill.message().contains("in place of newest")) {
+            change(
+                    cluster,
+                    "a backup by its name",
+                    data.with(new Bootstrap.FromStore(Bucket.STORE, BackupScenarios.earlierBackup(key(cluster)))));
         } else if (fill.state() == Fill.State.FAILED) {
             change(cluster, "a retry", data.retried());
         }

@@ -43,7 +43,8 @@ final class Backups implements MoverListener {
         this.users = new BackupUsers(world, sources.bucket(), dice.split());
         this.goal = new BackupGoal(world.truth(), sources.bucket());
         this.faults = new MoverFaults(world, sources.bucket(), goal);
-        this.filled = new FilledCompletely(world.truth(), sources);
+        this.filled = new FilledCompletely(
+                world.truth(), sources, world.scenario().memory().evicts());
         this.restored = new RestoredOnce(world.truth(), sources.bucket());
         world.api().installBackups();
         world.invariants().add(new ClosedWhileFilled(world.truth()));

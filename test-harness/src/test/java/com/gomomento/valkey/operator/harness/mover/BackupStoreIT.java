@@ -18,6 +18,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -89,6 +91,26 @@ class BackupStoreIT {
 
     private void delete(StoredBackup stored, String id) {
         assertEnded(Mover.run(scratch, Mover.task("delete", stored.store(), stored.name(), id)), "Completed");
+    }
+
+    @Test
+    void aClusterBeginsToWriteOnlyBelowAPrefixThatIsNotAnotherClusters() {
+        ObjectNode store = s3.toTask("owned");
+        assertEnded(Mover.run(scratch, backupOf("first", store)), "Completed");
+        List<String> files = s3.keys("owned/");
+
+        assertEnded(Mover.run(scratch, backupOf("second", store)), "Refused", "another cluster", "first (");
+        assertThat(s3.keys("owned/")).isEqualTo(files);
+        assertEnded(Mover.run(scratch, backupOf("second", s3.toTask("owned-too"))), "Completed");
+    }
+
+    /** Returns the task of a new cluster that began empty. The backup has the cluster's UID as its name. */
+    private ObjectNode backupOf(String uid, ObjectNode store) {
+        ObjectNode task = cluster.backupTask(store, uid, ID);
+        task.putObject("provenance")
+                .put("clusterUID", uid)
+                .put("formedAt", Instant.now().toString());
+        return task;
     }
 
     @Test

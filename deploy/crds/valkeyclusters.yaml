@@ -1160,7 +1160,7 @@ spec:
                       description: >-
                         What happens to a shard that has lost all its copies. With Empty, it comes back without keys. With Restore, it is
                         refilled from the newest backup, if there is one. With Wait, its slots are not served until you choose one of the
-                        other two. Default: Empty.
+                        other two. Default: Wait, or Empty if maxmemory-policy begins with allkeys-.
                       enum: [Empty, Restore, Wait]
                 bootstrap:
                   type: object
@@ -1209,8 +1209,8 @@ spec:
                         newest:
                           type: boolean
                           description: >-
-                            Restores the newest backup in the store. If several clusters have written there, it must be one of a cluster
-                            with this namespace and name. Default: false.
+                            Restores the newest backup in the store, but no undo backup and none that was taken while DataLost was set.
+                            If several clusters have written there, the status asks for a name. Default: false.
                         files:
                           type: array
                           description: >-

@@ -12,6 +12,13 @@ import java.util.Optional;
  */
 public record UnusedVolume(String name, ShardId shard, Writes lostWrites, Optional<Instant> expiresAt) {
 
+    /** Returns the line for a volume with these notes. */
+    public static UnusedVolume of(Volume volume, boolean skipped, Optional<Instant> expiresAt) {
+        Writes lost =
+                Finding.of(volume).orElse(Finding.INCONCLUSIVE) == Finding.INCONCLUSIVE ? Writes.UNKNOWN : Writes.NONE;
+        return new UnusedVolume(volume.name(), volume.shard(), skipped ? Writes.LIKELY : lost, expiresAt);
+    }
+
     /** Whether the volume has writes that the cluster lacks. */
     public enum Writes {
         NONE,

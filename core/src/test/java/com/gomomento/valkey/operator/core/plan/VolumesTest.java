@@ -5,14 +5,11 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.only;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ClusterState;
-import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
 import com.gomomento.valkey.operator.core.volume.Storage;
-import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.core.volume.VolumeView;
@@ -262,21 +259,5 @@ class VolumesTest {
 
     private List<String> deleted() {
         return deletedVolumes(world.step());
-    }
-
-    private Volume renamed(Volume like, String name) {
-        return new Volume(
-                name,
-                name,
-                "1",
-                like.shard(),
-                Optional.empty(),
-                true,
-                false,
-                like.className(),
-                like.requestedBytes(),
-                like.capacityBytes(),
-                VolumeNotes.ofNew(scene.uid, ClusterMode.CLUSTER, new NodeName(name)),
-                Optional.empty());
     }
 }

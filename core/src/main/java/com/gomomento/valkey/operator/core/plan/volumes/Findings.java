@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.EarlierDoubt;
 import com.gomomento.valkey.operator.core.volume.Finding;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.SyncPoint;
@@ -29,13 +30,9 @@ final class Findings {
     /** On a volume: when its last reading was given up, in seconds since 1970, and why. */
     private static final String FAILED_READING = Markers.PREFIX + "failed-reading";
 
-    /** Earlier releases have noted a role and the second up to which the cluster has the server's writes, and whether that was cleared up. */
-    private static final String DOUBT = Markers.PREFIX + "doubt";
-
-    private static final String CLEAN = Markers.PREFIX + "clean-end";
-
     /** The notes that are about an earlier server, once another one runs on the volume. */
-    static final List<String> NOTES = List.of(Finding.ANNOTATION, UnusedTime.ANNOTATION, FAILED_READING, DOUBT, CLEAN);
+    static final List<String> NOTES = List.of(
+            Finding.ANNOTATION, UnusedTime.ANNOTATION, FAILED_READING, EarlierDoubt.ANNOTATION, EarlierDoubt.CLEARED);
 
     private static final Duration RETRY = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofSeconds(2);
@@ -99,11 +96,6 @@ final class Findings {
         return situation.cluster().volumes().user(volume).isPresent() || VolumeNotes.has(volume, FAILED_READING);
     }
 
-    /** True if an earlier release would keep a volume until it has been read. */
-    static boolean isDoubtful(Volume volume) {
-        return VolumeNotes.has(volume, DOUBT) && !VolumeNotes.has(volume, CLEAN);
-    }
-
     /** Returns the finding of a volume; empty if it has yet to be read, or likely has lost writes. */
     static Optional<Finding> of(Volume volume, Situation situation) {
         return withoutReading(volume, situation).or(() -> ofFiles(CandidateVolume.of(volume, situation), situation));
@@ -119,10 +111,10 @@ final class Findings {
                 || LastServer.wasRetired(volume, situation)) {
             return Optional.of(Finding.RETIRED);
         }
-        if (VolumeNotes.has(volume, CLEAN)) {
+        if (VolumeNotes.has(volume, EarlierDoubt.CLEARED)) {
             return Optional.of(Finding.COMPARED);
         }
-        if (isDoubtful(volume) || LastServer.mayHaveLed(volume, situation)) {
+        if (EarlierDoubt.isOpen(volume) || LastServer.mayHaveLed(volume, situation)) {
             return Optional.empty();
         }
         boolean retired = VolumeNotes.position(volume).isEmpty()
@@ -141,8 +133,10 @@ final class Findings {
         if (files.state() == Reading.State.BLANK) {
             return Optional.of(planned || !VolumeNotesRule.hadData(volume) ? Finding.RETIRED : Finding.REPLICA);
         }
-        if (isDoubtful(volume)) {
-            return confirmsDoubt(read) ? Optional.empty() : Optional.of(Finding.COMPARED);
+        if (EarlierDoubt.isOpen(volume)) {
+            return EarlierDoubt.isConfirmed(volume, files, read.led())
+                    ? Optional.empty()
+                    : Optional.of(Finding.COMPARED);
         }
         if (!LastServer.hasLed(volume, situation)
                 && (!read.led() || read.slots().isEmpty())) {
@@ -179,14 +173,6 @@ final class Findings {
                 && files.growth().isEmpty()
                 && received.filter(its -> !files.baseWrittenAt().isBefore(its.at()))
                         .isPresent();
-    }
-
-    private static boolean confirmsDoubt(CandidateVolume read) {
-        String[] words = VolumeNotes.text(read.volume(), DOUBT).split(" ", -1);
-        boolean later = words.length < 2
-                || !Check.isDigits(words[1], 15)
-                || read.reading().orElseThrow().writtenAt().getEpochSecond() > Long.parseLong(words[1]) + 1;
-        return read.led() ? later || !words[0].equals("primary") : later && !words[0].equals("replica");
     }
 
     /** Notes what a start from {@code best} means for the shard's other volumes. None is skipped yet, because this start may fail. */

@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.UnwrittenVolumes;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
+import com.gomomento.valkey.operator.core.volume.EarlierDoubt;
 import com.gomomento.valkey.operator.core.volume.Finding;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Reading;
@@ -93,26 +94,12 @@ public final class RetireVolumesRule implements Rule.Repair {
             } else if (Findings.isOutOfReach(volume, situation)) {
                 blocking.add(volume);
             }
-            list(volume, end, skipped, draft);
+            if (!VolumeNotesRule.mustStayUnchanged(volume, draft)) {
+                draft.volumes().keep(UnusedVolume.of(volume, skipped.has(volume), end));
+            }
         }
         RoomForClaims.surplus(unneeded, situation, draft).forEach(volume -> delete(volume, situation, draft));
         RoomForClaims.offer(blocking, situation, draft);
-    }
-
-    /** Lists a volume in the status, unless this plan deletes it. */
-    private static void list(Volume volume, Optional<Instant> end, SkippedVolumes skipped, Draft draft) {
-        UnusedVolume.Writes lost = Finding.of(volume)
-                .filter(found -> found != Finding.INCONCLUSIVE)
-                .map(_ -> UnusedVolume.Writes.NONE)
-                .orElse(UnusedVolume.Writes.UNKNOWN);
-        if (draft.actions().stream().noneMatch(action -> VolumeNotesRule.needsUnchanged(action, volume))) {
-            draft.volumes()
-                    .keep(new UnusedVolume(
-                            volume.name(),
-                            volume.shard(),
-                            skipped.has(volume) ? UnusedVolume.Writes.LIKELY : lost,
-                            end));
-        }
     }
 
     /** The target of a move has keys before it owns their slots. So only a volume that its own shard has replaced is ruled out by its slots. */
@@ -176,7 +163,7 @@ public final class RetireVolumesRule implements Rule.Repair {
         files.ifPresentOrElse(
                 read -> report(volume, read, situation, draft),
                 () -> draft.waitUntil("volume " + volume.name() + " has been read"));
-        return files.isEmpty() && Findings.isOutOfReach(volume, situation) && !Findings.isDoubtful(volume);
+        return files.isEmpty() && Findings.isOutOfReach(volume, situation) && !EarlierDoubt.isOpen(volume);
     }
 
     /** True if the shard would have to start from this volume after one more fault. */
@@ -238,7 +225,7 @@ public final class RetireVolumesRule implements Rule.Repair {
     }
 
     private static void delete(Volume volume, Situation situation, Draft draft) {
-        if (draft.actions().stream().noneMatch(action -> VolumeNotesRule.needsUnchanged(action, volume))) {
+        if (!VolumeNotesRule.mustStayUnchanged(volume, draft)) {
             List<Member> witnesses = witnesses(situation.shard(volume.shard()), situation);
             draft.actIfAllowed(new VolumeAction.Delete(
                     volume, witnesses.stream().map(Member::name).toList()));

@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
-import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
@@ -45,7 +44,7 @@ public final class VolumeNotesRule implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         for (Volume volume : situation.cluster().volumes().all()) {
-            if (volume.terminating() || draft.actions().stream().anyMatch(action -> needsUnchanged(action, volume))) {
+            if (volume.terminating() || mustStayUnchanged(volume, draft)) {
                 continue;
             }
             SortedMap<String, String> notes = seen(volume, situation, draft);
@@ -63,14 +62,15 @@ public final class VolumeNotesRule implements Rule.Repair {
         }
     }
 
-    static boolean needsUnchanged(Action action, Volume volume) {
-        return switch (action) {
+    /** True if this plan deletes a volume, or gives it to a new member. Both need the version that was seen. */
+    static boolean mustStayUnchanged(Volume volume, Draft draft) {
+        return draft.actions().stream().anyMatch(action -> switch (action) {
             case VolumeAction.Delete delete -> delete.volume().equals(volume);
             case KubernetesAction.CreateMember member ->
                 member.details().volume().orElse(null) instanceof MemberVolume.Empty empty
                         && empty.unwritten().equals(Optional.of(volume));
             default -> false;
-        };
+        });
     }
 
     private static SortedMap<String, String> seen(Volume volume, Situation situation, Draft draft) {

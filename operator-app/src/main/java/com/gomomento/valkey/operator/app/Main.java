@@ -116,13 +116,13 @@ public final class Main {
                         key, new LoadLoop(key, kubernetes.load(), valkey, journal), leadership::leads, clock),
                 starts,
                 clock);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(fleet, leadership), "shutdown"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(fleet, leadership, loop), "shutdown"));
         // A virtual thread would wait behind the steps of a large fleet, and the Lease would expire.
         Thread.ofPlatform()
                 .daemon()
                 .name("lease")
                 .start(() -> repeat(() -> leadership.step(kubernetes.isSynced(), () -> fleet.wakeAll("lead changed"))));
-        loop.watchNodes(key -> fleet.wake(key, "primary is silent"));
+        loop.watchNodes(key -> fleet.wake(key, "server is silent"));
         config.watchNamespace().ifPresent(kubernetes::restrictTo);
         config.moverImage()
                 .ifPresentOrElse(kubernetes::runMoversFrom, () -> kubernetes.runMoversLike(ownNamespace(), ownPod()));
@@ -155,10 +155,17 @@ public final class Main {
     }
 
     /** An API server that does not answer must not keep the process from ending. */
-    private static void stop(Fleet fleet, Leadership leadership) {
+    private static void stop(Fleet fleet, Leadership leadership, ReconcileLoop loop) {
         fleet.close();
         var _ = CompletableFuture.runAsync(leadership::release, Thread::startVirtualThread)
                 .completeOnTimeout(null, 2, TimeUnit.SECONDS)
+                .join();
+        var _ = CompletableFuture.supplyAsync(loop::lastTasks, Thread::startVirtualThread)
+                .completeOnTimeout(List.of(), 2, TimeUnit.SECONDS)
+                .thenCompose(tasks -> CompletableFuture.allOf(tasks.stream()
+                        .map(task -> CompletableFuture.runAsync(task, Thread::startVirtualThread))
+                        .toArray(CompletableFuture[]::new)))
+                .completeOnTimeout(null, 10, TimeUnit.SECONDS)
                 .join();
     }
 

@@ -9,7 +9,7 @@ public final class LoadDetails {
 
     /** Nothing of this is known. */
     public static final LoadDetails NONE =
-            new LoadDetails(Optional.empty(), Optional.empty(), false, 0, Optional.empty());
+            new LoadDetails(Optional.empty(), Optional.empty(), false, 0, Optional.empty(), false);
 
     private final Optional<AppendOnlyFile> appendOnlyFile;
 
@@ -18,13 +18,16 @@ public final class LoadDetails {
     private final boolean snapshotFailed;
     private final long pingOverdueSeconds;
     private final Optional<ReplicationHistory> history;
+    private final boolean hearsReplica;
 
     private LoadDetails(
             Optional<AppendOnlyFile> appendOnlyFile,
             Optional<LoadedModules> modules,
             boolean snapshotFailed,
             long pingOverdueSeconds,
-            Optional<ReplicationHistory> history) {
+            Optional<ReplicationHistory> history,
+            boolean hearsReplica) {
+        this.hearsReplica = hearsReplica;
         this.history = history;
         this.pingOverdueSeconds = pingOverdueSeconds;
         this.appendOnlyFile = appendOnlyFile;
@@ -39,7 +42,8 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #appendOnlyFile}. */
     public LoadDetails withAppendOnlyFile(Optional<AppendOnlyFile> other) {
-        return new LoadDetails(other, modules, snapshotFailed, pingOverdueSeconds, history);
+        return new LoadDetails(
+                other, modules, snapshotFailed, pingOverdueSeconds, history, hearsReplica);
     }
 
     /** Returns its modules; empty if it was not asked for them. */
@@ -49,7 +53,8 @@ public final class LoadDetails {
 
     /** Returns a copy with other {@link #modules}. */
     public LoadDetails withModules(Optional<LoadedModules> other) {
-        return new LoadDetails(appendOnlyFile, other, snapshotFailed, pingOverdueSeconds, history);
+        return new LoadDetails(
+                appendOnlyFile, other, snapshotFailed, pingOverdueSeconds, history, hearsReplica);
     }
 
     /** Returns true if its last snapshot to disk has failed. */
@@ -59,7 +64,8 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #snapshotFailed}. */
     public LoadDetails withSnapshotFailed(boolean failed) {
-        return new LoadDetails(appendOnlyFile, modules, failed, pingOverdueSeconds, history);
+        return new LoadDetails(
+                appendOnlyFile, modules, failed, pingOverdueSeconds, history, hearsReplica);
     }
 
     /**
@@ -72,7 +78,7 @@ public final class LoadDetails {
 
     /** Returns a copy with other {@link #pingOverdueSeconds}. */
     public LoadDetails withPingOverdueSeconds(long other) {
-        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, other, history);
+        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, other, history, hearsReplica);
     }
 
     /** Returns where its stream of changes comes from; empty if the adapter does not report that. Lost writes then go unreported. */
@@ -82,7 +88,19 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #history}. */
     public LoadDetails withHistory(Optional<ReplicationHistory> other) {
-        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, other);
+        return new LoadDetails(
+                appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, other, hearsReplica);
+    }
+
+    /** True if a replica that is in sync has acknowledged the server's changes within the last 3 s. A replica does that each second. */
+    public boolean hearsReplica() {
+        return hearsReplica;
+    }
+
+    /** Returns a copy with another {@link #hearsReplica}. */
+    public LoadDetails withHearsReplica(boolean hears) {
+        return new LoadDetails(
+                appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, history, hears);
     }
 
     @Override
@@ -91,19 +109,21 @@ public final class LoadDetails {
                 && appendOnlyFile.equals(that.appendOnlyFile)
                 && modules.equals(that.modules)
                 && history.equals(that.history)
+                && hearsReplica == that.hearsReplica
                 && pingOverdueSeconds == that.pingOverdueSeconds
                 && snapshotFailed == that.snapshotFailed;
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, history);
+        return Objects.hash(
+                appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, history, hearsReplica);
     }
 
     @Override
     public String toString() {
         return "LoadDetails[appendOnlyFile=" + appendOnlyFile + ", modules=" + modules + ", snapshotFailed="
                 + snapshotFailed + ", pingOverdueSeconds=" + pingOverdueSeconds
-                + ", history=" + history + "]";
+                + ", history=" + history + ", hearsReplica=" + hearsReplica + "]";
     }
 }

@@ -21,6 +21,8 @@ final class Batches {
         VOLUMES,
         WRITES,
         RESIZES,
+        /** A primary must stop requiring a replica before that replica is deleted or promoted. */
+        LIFTS,
         DELETIONS,
         VOLUME_DELETIONS,
         /** A new label changes an object's resourceVersion, which the earlier writes have as a precondition. */
@@ -59,6 +61,7 @@ final class Batches {
             case ResizePod _ -> Stage.RESIZES;
             case VolumeAction.Delete _ -> Stage.VOLUME_DELETIONS;
             case VolumeAction _ -> Stage.VOLUMES;
+            case ValkeyAction _ when RequiredReplica.isLift(action) -> Stage.LIFTS;
             case ValkeyAction.ClaimSlots _ -> Stage.CLAIMS;
             case ValkeyAction _ -> Stage.COMMANDS;
         };

@@ -325,7 +325,10 @@ public final class ServerConfig {
         names.add(PING_PERIOD);
         names.add(NodeTimeout.DIRECTIVE);
         names.add(ON_FAILED_COMMAND);
-        pod.details().volume().ifPresent(_ -> names.addAll(VolumeDirectives.AT_RUN_TIME));
+        if (pod.details().volume().isPresent()) {
+            names.addAll(VolumeDirectives.AT_RUN_TIME);
+            names.add(LoadDirectives.MIN_REPLICAS);
+        }
         if (pod.annotations().containsKey(Start.ANNOTATION)) {
             names.addAll(LoadDirectives.NAMES);
         }

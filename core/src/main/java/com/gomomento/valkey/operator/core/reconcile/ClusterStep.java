@@ -24,6 +24,7 @@ import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop.Outcome;
 import com.gomomento.valkey.operator.core.reconcile.access.AccessStep;
 import com.gomomento.valkey.operator.core.reconcile.backup.BackupStep;
 import com.gomomento.valkey.operator.core.reconcile.rescue.NodeWatch;
+import com.gomomento.valkey.operator.core.reconcile.rescue.ReplicaWatch;
 import com.gomomento.valkey.operator.core.reconcile.rescue.UrgentFailovers;
 import com.gomomento.valkey.operator.core.reconcile.standalone.StandaloneShard;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
@@ -44,6 +45,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What each phase does with a cluster that can be read, and what the phases share. {@link Phases} has their order. */
 final class ClusterStep {
@@ -63,6 +65,8 @@ final class ClusterStep {
     private final Context context;
     private final UrgentFailovers urgent;
     private final NodeWatch nodes;
+    private final ReplicaWatch replicas;
+    private final Releases releases;
     private boolean leads = true;
     private Ledger ledger;
     private Duration spentOnAccess = Duration.ZERO;
@@ -123,7 +127,16 @@ final class ClusterStep {
                 standalone.isPresent() ? standalone.get() : valkey,
                 journal,
                 clock);
-        this.urgent = new UrgentFailovers(context, cluster.declaration(), ledger, nodes);
+        this.releases = setup.releases();
+        this.replicas = new ReplicaWatch(context, kubernetes, cluster, spec, ownPort(setup, cluster, clock));
+        this.urgent = new UrgentFailovers(context, cluster.declaration(), ledger, nodes, replicas);
+    }
+
+    /** A {@link StandaloneShard} is not shared between threads. */
+    private static Supplier<ValkeyPort> ownPort(Phases setup, KubernetesPort.Present cluster, InstantSource clock) {
+        return () -> cluster.declaration().reach().isStandalone()
+                ? new StandaloneShard(setup.valkey(), setup.kubernetes(), setup.journal(), cluster, clock)
+                : setup.valkey();
     }
 
     KubernetesPort.Present cluster() {
@@ -201,7 +214,9 @@ final class ClusterStep {
         if (leads) {
             standalone.ifPresent(StandaloneShard::endSuperseded);
         }
-        urgent.watch(seen);
+        urgent.watch(seen, leads);
+        replicas.check(seen, leads);
+        releases.note(cluster.declaration(), replicas.release(seen));
         Optional<ClusterEvent> warning = nodes.checkKubelets(seen, journal);
         if (leads) {
             warning.ifPresent(event -> kubernetes.announce(cluster.declaration(), event));
@@ -289,6 +304,9 @@ final class ClusterStep {
                         .run(plan, plannedAt)
                 : new Results(new LinkedHashMap<>());
         Ledger noted = results.noteIn(plan.ledger(), context.now());
-        return new Outcome(urgent.exposeHangs(noted, observation), results.requeue(plan.requeueAfter()), false);
+        Duration again = replicas.pace(observation)
+                .filter(soon -> soon.compareTo(plan.requeueAfter()) < 0)
+                .orElse(plan.requeueAfter());
+        return new Outcome(urgent.exposeHangs(noted, observation), results.requeue(again), false);
     }
 }

@@ -105,6 +105,14 @@ public final class Leadership {
         return others.filter(Set::isEmpty).isPresent();
     }
 
+    /** True if the API server shows no operator that this one has known before. A successor that is new may never start. */
+    boolean isLast() {
+        return port.otherOperators()
+                .map(now -> Collections.disjoint(now, others.orElse(Set.of())))
+                // An uninstall takes the operator's rights away a moment before it ends the operator.
+                .orElseGet(() -> clock.instant().isBefore(knownUntil));
+    }
+
     /** Notes the Ready pods of a cluster that have not answered. A busy operator does not count, because a change of the lead makes both busier. */
     void count(ClusterKey key, Observation seen) {
         long silent = seen.kubernetes().pods().values().stream()

@@ -41,6 +41,7 @@ record Phases(
         Planning planning,
         Optional<Leadership> leadership,
         DivergenceSurvey divergences,
+        Releases releases,
         Optional<Inquiries> inquiries) {
 
     private static final Duration UNDECODABLE_POLL = Duration.ofSeconds(30);
@@ -49,7 +50,8 @@ record Phases(
     private static final Duration STANDBY_POLL = Duration.ofMinutes(5);
 
     Phases with(Optional<Leadership> lease, Optional<Inquiries> running) {
-        return new Phases(kubernetes, valkey, journal, defaultZoneSpread, planning, lease, divergences, running);
+        return new Phases(
+                kubernetes, valkey, journal, defaultZoneSpread, planning, lease, divergences, releases, running);
     }
 
     /**
@@ -93,7 +95,8 @@ record Phases(
             rest.end();
             return tooLate.get();
         }
-        // 6. Elect. Clients of a crashed primary wait, and the next phase may take seconds.
+        // 6. Elect. Clients of a crashed primary or of a primary without its replica wait, and the next phase may take
+        // seconds.
         step.elect(answers);
         // 7. Keep access. Only a server can judge ACL rules and TLS files.
         Observation observation = step.keepAccess(answers);
@@ -142,6 +145,7 @@ record Phases(
                 || isBeingAdopted(key)
                 || PortNeeds.unmet(cluster, kubernetes, valkey).isPresent()) {
             forget(key);
+            releases.forget(key);
             // The lead may be dead. A cluster that is forgotten would get no step when this operator leads.
             boolean done = read instanceof KubernetesPort.Gone && !hasUntoldOrphans(key);
             return new Outcome(Ledger.EMPTY, STANDBY_POLL, done);
@@ -189,6 +193,8 @@ record Phases(
 
     /** Ends the step of a cluster that is gone, or can't be read. */
     private Outcome endWithoutCluster(ClusterKey key, KubernetesPort.Snapshot read, Ledger ledger, Instant now) {
+        // The pods of a deleted cluster may have been orphaned, and no step would notice that a replica has ended.
+        releases.run(key, last -> read instanceof KubernetesPort.Gone || kubernetes.refreshInputs(last));
         forget(key);
         return switch (read) {
             case KubernetesPort.Gone _ -> {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -60,6 +61,7 @@ public final class ReconcileLoop {
                 planning,
                 Optional.empty(),
                 new DivergenceSurvey(),
+                new Releases(),
                 Optional.empty());
     }
 
@@ -125,6 +127,17 @@ public final class ReconcileLoop {
             rest.end();
         }
         return phases.run(key, ledger, clock, rest, resting);
+    }
+
+    /**
+     * Returns what is left to do when the operator ends on purpose. Primaries with volumes may require a replica, and without an operator
+     * they would refuse all writes once it crashes. Call it after the last step, and run the tasks, which may be done in parallel.
+     *
+     * @return no task if another operator goes on, or if the API server has not answered for 15 s
+     */
+    public List<Runnable> lastTasks() {
+        List<Runnable> tasks = phases.releases().all();
+        return tasks.isEmpty() || phases.leadership().map(Leadership::isLast).orElse(true) ? tasks : List.of();
     }
 
     /**

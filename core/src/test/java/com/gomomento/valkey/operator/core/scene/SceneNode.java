@@ -151,6 +151,7 @@ public final class SceneNode {
 
     public long maxBytes;
     public boolean snapshotFailed;
+    public boolean hearsReplica;
     public Optional<NodeReport.Fork> fork = Optional.empty();
 
     /** Lines of this node's own view that differ from the truth. */
@@ -408,6 +409,7 @@ public final class SceneNode {
                                 .withHistory(history)
                                 .withModules(modules)
                                 .withSnapshotFailed(snapshotFailed)
+                                .withHearsReplica(hearsReplica)
                                 .withPingOverdueSeconds(pingOverdueSeconds)));
     }
 

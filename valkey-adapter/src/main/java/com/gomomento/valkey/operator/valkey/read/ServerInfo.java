@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The answer to {@link ReportReader#INFO}. Its section {@code modules} has many lines of one name, and makes each module append sections of its
@@ -23,6 +24,10 @@ record ServerInfo(InfoText fields, Optional<LoadedModules> modules) {
 
     private static final String NAME = "name=";
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
+
+    /** The lag is a difference of whole seconds, so that of a healthy replica is 0 or 1. */
+    private static final Pattern IN_TOUCH = Pattern.compile(",state=online,offset=\\d{1,19},lag=[012](,|$)");
+
     private static final int MOST_MODULES = 64;
     private static final int LONGEST_NAME = 64;
 
@@ -50,7 +55,18 @@ record ServerInfo(InfoText fields, Optional<LoadedModules> modules) {
                 load.commandsPerSecond(),
                 load.bytesPerSecond(),
                 load.fork(),
-                load.details().withModules(modules).withPingOverdueSeconds(pingOverdueSeconds(directives)));
+                load.details()
+                        .withModules(modules)
+                        .withHearsReplica(hearsReplica())
+                        .withPingOverdueSeconds(pingOverdueSeconds(directives))
+                        );
+    }
+
+    boolean hearsReplica() {
+        return IntStream.range(0, StandaloneReader.MOST_REPLICAS)
+                .mapToObj(index -> fields.find("slave" + index))
+                .takeWhile(Optional::isPresent)
+                .anyMatch(line -> IN_TOUCH.matcher(line.orElseThrow()).find());
     }
 
     private long pingOverdueSeconds(Map<String, String> directives) throws MalformedReply {

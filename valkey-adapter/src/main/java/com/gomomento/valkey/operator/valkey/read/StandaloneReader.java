@@ -31,7 +31,7 @@ public final class StandaloneReader {
     private static final long OUT_OF_TOUCH = StandaloneReport.Answer.OUT_OF_TOUCH.toSeconds();
 
     /** Clients can pose as replicas, and a cluster has no more members than this. */
-    private static final int MOST_REPLICAS = 1_000;
+    static final int MOST_REPLICAS = 1_000;
 
     /** No note is longer. */
     private static final int LONGEST_NOTE = 200;

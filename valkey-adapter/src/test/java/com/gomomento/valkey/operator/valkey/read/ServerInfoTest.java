@@ -6,6 +6,8 @@ import com.gomomento.valkey.operator.core.observe.LoadedModules;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Modules write what they like into {@code INFO}. Without this care, a server with a module would count as one that does not answer. */
 class ServerInfoTest {
@@ -21,6 +23,22 @@ class ServerInfoTest {
 
         assertThat(info.modules()).contains(new LoadedModules(new TreeSet<>(List.of("lua", "rejson")), 3));
         assertThat(info.fields().find("db0")).contains("keys=1");
+    }
+
+    /** A primary that required a replica for a wrong line would refuse writes. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "state=online,offset=7,lag=2; true",
+                "state=online,offset=7,lag=0,type=replica; true",
+                "state=online,offset=7,lag=3; false",
+                "state=online,offset=7,lag=12; false",
+                "state=wait_bgsave,offset=0,lag=0; false"
+            })
+    void onlyAReplicaInSyncWithASmallLagIsHeard(String rest, boolean heard) throws MalformedReply {
+        String text = OWN + "# Replication\r\nslave0:ip=10.0.0.2,port=6379," + rest + "\r\n";
+        assertThat(ServerInfo.parse(text).hearsReplica()).isEqualTo(heard);
     }
 
     @Test

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.config;
 
 import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
+import com.gomomento.valkey.operator.core.plan.RequiredReplica;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -58,6 +59,9 @@ public final class UninheritedDirectivesRule implements Rule.Repair {
                 .removeIf(directive -> ServerConfig.defaults()
                         .getOrDefault(directive.getKey(), directive.getValue())
                         .equals(directive.getValue()));
+        if (primary.hasVolume() && RequiredReplica.isOn(primary.answer().orElseThrow())) {
+            changed.remove(RequiredReplica.DIRECTIVE);
+        }
         if (!changed.isEmpty() && primary.pod().isPresent()) {
             Set<String> users = situation.usersDirectives(primary.pod().get());
             users.stream().map(Directive::nameOf).forEach(changed::remove);

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 
 /**
  * The defaults of the directives that applications and administrators change on a running server, as {@code CONFIG GET} reports them. The
- * operator gives none of them another value for good, and they are the same in all supported releases.
+ * operator gives only {@code min-replicas-to-write} another value for long, and they are the same in all supported releases.
  */
 public final class Defaults {
 

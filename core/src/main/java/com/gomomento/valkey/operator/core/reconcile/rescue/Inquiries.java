@@ -85,6 +85,10 @@ public final class Inquiries {
         checks.forget(cluster);
     }
 
+    void wake(ClusterKey cluster) {
+        wake.accept(cluster);
+    }
+
     KubeletChecks checks() {
         return checks;
     }

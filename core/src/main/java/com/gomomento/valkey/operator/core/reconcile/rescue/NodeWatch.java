@@ -185,16 +185,20 @@ public final class NodeWatch {
     }
 
     /**
-     * Returns how to watch the held connections to these primaries; empty if this cluster has no inquiries.
+     * Returns how to watch the held connections; empty if this cluster has no inquiries. The silence of a server that is none of these
+     * primaries only wakes the cluster.
      *
      * @param pings true if nobody else would notice that a primary hangs
      */
     Optional<SilencePort.Watch> of(List<Target> primaries, boolean pings, Journal journal) {
-        return inquiries.map(_ -> new SilencePort.Watch(
+        return inquiries.map(running -> new SilencePort.Watch(
                 pings,
                 name -> primaries.stream()
                         .filter(primary -> primary.name().equals(name))
-                        .forEach(primary -> suspect(primary, SilencePort.REPORTED_AFTER, journal))));
+                        .findFirst()
+                        .ifPresentOrElse(
+                                primary -> suspect(primary, SilencePort.REPORTED_AFTER, journal),
+                                () -> running.wake(key))));
     }
 
     private void suspect(Target primary, Duration proven, Journal journal) {

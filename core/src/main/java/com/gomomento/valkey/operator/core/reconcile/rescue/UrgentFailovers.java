@@ -15,6 +15,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.FailoverPort;
+import com.gomomento.valkey.operator.core.port.SilencePort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -55,9 +57,14 @@ public final class UrgentFailovers {
     private final Optional<FailoverPort> port;
     private final Ledger ledger;
     private final NodeWatch nodes;
+    private final ReplicaWatch replicas;
+    private final boolean standalone;
     private final SortedMap<String, Instant> given = new TreeMap<>();
 
-    public UrgentFailovers(Context context, ClusterDeclaration cluster, Ledger ledger, NodeWatch nodes) {
+    public UrgentFailovers(
+            Context context, ClusterDeclaration cluster, Ledger ledger, NodeWatch nodes, ReplicaWatch replicas) {
+        this.replicas = replicas;
+        this.standalone = cluster.reach().isStandalone();
         this.nodes = nodes;
         this.context = context;
         this.port = ChangeGate.isOpen(cluster) ? context.valkey().failovers() : Optional.empty();
@@ -135,7 +142,10 @@ public final class UrgentFailovers {
             String why = pod.terminating()
                     ? "pod of primary is being deleted, failover to replica"
                     : "Kubernetes node of primary shuts down, failover to replica";
-            Heir.of(primary, reports).ifPresent(failover -> order(failover, why));
+            Heir.of(primary, reports).ifPresent(failover -> {
+                replicas.beforeHandover(pod, leaving, primary);
+                order(failover, why);
+            });
         } else {
             given.put(once, pod.deadline().orElse(context.now().plus(SHUTDOWN)));
         }
@@ -156,8 +166,8 @@ public final class UrgentFailovers {
         }
     }
 
-    /** Watches the primaries that have a replica, and has replicas elected whose primaries have ended or are lost. */
-    public void watch(Observation observation) {
+    /** Watches the primaries that have a replica and the replicas that they require, and has replicas elected whose primaries have ended or are lost. */
+    public void watch(Observation observation, boolean leads) {
         if (port.isEmpty()) {
             OpenConnections.closeIdle(context.valkey(), context.key());
             return;
@@ -193,7 +203,13 @@ public final class UrgentFailovers {
                 .allMatch(server -> server.view().voters().size() < LEAST_VOTERS);
         primaries.values().retainAll(followed);
         Context later = new Context(context.key(), reach, context.valkey(), context.journal(), context.clock());
-        hold(failovers, later, primaries, () -> observation, nobodyVotes);
+        hold(
+                failovers,
+                later,
+                primaries,
+                () -> observation,
+                nobodyVotes,
+                replicas.replicas(observation, failovers, leads));
     }
 
     /** Lets the kubelets see the hangs that a plan has noted in this ledger. Returns the ledger with the times of the next tries. */
@@ -216,7 +232,8 @@ public final class UrgentFailovers {
                 Observations.recordedId(view, pod.name()).ifPresent(id -> primaries.put(pod.name(), id));
             }
         }
-        port.ifPresent(failovers -> hold(failovers, context, primaries, observe, primaries.size() < LEAST_VOTERS));
+        port.ifPresent(
+                failovers -> hold(failovers, context, primaries, observe, primaries.size() < LEAST_VOTERS, Map.of()));
         return port.isPresent();
     }
 
@@ -225,19 +242,34 @@ public final class UrgentFailovers {
             Context context,
             SortedMap<NodeName, NodeId> primaries,
             Supplier<Observation> observe,
-            boolean nobodyVotes) {
+            boolean nobodyVotes,
+            Map<NodeName, ReplicaWatch.Watched> required) {
         List<Target> servers = context.targets(primaries.keySet()).stream()
                 .map(server -> server.onlyIf(Objects.requireNonNull(primaries.get(server.name()))))
                 .toList();
-        Function<NodeName, FailoverPort.HangUp> hungUp = name -> new CrashFailover(
-                context,
-                failovers,
-                name,
-                () -> Suspect.of(name, Objects.requireNonNull(primaries.get(name)), observe.get()));
-        nodes.of(servers, nobodyVotes, context.journal())
-                .ifPresentOrElse(
-                        watch -> failovers.silences().orElseThrow().hold(context.key(), servers, hungUp, watch),
-                        () -> failovers.hold(context.key(), servers, hungUp));
+        Function<NodeName, FailoverPort.HangUp> hungUp = name -> {
+            if (!primaries.containsKey(name)) {
+                return Objects.requireNonNull(required.get(name)).hungUp().get();
+            }
+            // Standalone servers hold no elections, so the planner promotes on the kubelet's report.
+            return standalone
+                    ? Optional::empty
+                    : new CrashFailover(
+                            context,
+                            failovers,
+                            name,
+                            () -> Suspect.of(name, Objects.requireNonNull(primaries.get(name)), observe.get()));
+        };
+        Optional<SilencePort.Watch> silence = nodes.of(servers, nobodyVotes, context.journal());
+        List<Target> held = Stream.concat(
+                        standalone && silence.isEmpty() ? Stream.empty() : servers.stream(),
+                        required.values().stream()
+                                .map(ReplicaWatch.Watched::replica)
+                                .filter(replica -> !primaries.containsKey(replica.name())))
+                .toList();
+        silence.ifPresentOrElse(
+                watch -> failovers.silences().orElseThrow().hold(context.key(), held, hungUp, watch),
+                () -> failovers.hold(context.key(), held, hungUp));
     }
 
     private void electOnLostNodes(Observation observation, FailoverPort failovers) {

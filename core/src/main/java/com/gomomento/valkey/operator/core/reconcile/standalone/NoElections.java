@@ -15,14 +15,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The failover port for standalone servers, which hold no elections. It only probes ports; the planner promotes on the kubelet's report. */
 record NoElections(FailoverPort port) implements FailoverPort {
     @Override
     public void hold(ClusterKey cluster, List<ValkeyPort.Target> servers, Function<NodeName, HangUp> hungUp) {
-        port.hold(cluster, List.of(), hungUp);
+        port.hold(cluster, servers, hungUp);
     }
 
     @Override
@@ -42,20 +41,6 @@ record NoElections(FailoverPort port) implements FailoverPort {
 
     @Override
     public Optional<SilencePort> silences() {
-        return port.silences().map(OnlySilences::new);
-    }
-
-    /** Reports a primary that falls silent, and does nothing when one closes its connection. */
-    private record OnlySilences(SilencePort port) implements SilencePort {
-        @Override
-        public void hold(
-                ClusterKey cluster, List<ValkeyPort.Target> servers, Function<NodeName, HangUp> hungUp, Watch watch) {
-            port.hold(cluster, servers, _ -> Optional::empty, watch);
-        }
-
-        @Override
-        public void knock(List<ValkeyPort.Target> servers, Consumer<Boolean> answered) {
-            port.knock(servers, answered);
-        }
+        return port.silences();
     }
 }

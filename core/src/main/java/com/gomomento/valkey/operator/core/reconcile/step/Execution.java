@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ObjectAction;
 import com.gomomento.valkey.operator.core.plan.Plan;
+import com.gomomento.valkey.operator.core.plan.RequiredReplica;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
@@ -69,6 +70,9 @@ public final class Execution {
                 case VolumeAction _ -> collect(batch, volumes().run(cluster, as(VolumeAction.class, batch)));
                 case ObjectAction _ ->
                     collect(batch, kubernetes.objects().orElseThrow().run(cluster, as(ObjectAction.class, batch)));
+                case ValkeyAction first
+                when RequiredReplica.isLift(first) ->
+                    collect(batch, context.valkey().execute(context.targets(), as(ValkeyAction.class, batch)));
                 case ValkeyAction _ -> commands.add(as(ValkeyAction.class, batch));
             }
         }

@@ -36,7 +36,7 @@ public final class Observations {
     }
 
     /** True if a member's server has started on an old volume, and may not join the cluster yet. */
-    static boolean isHeldBack(KubernetesView view, NodeName member, Reachable server) {
+    public static boolean isHeldBack(KubernetesView view, NodeName member, Reachable server) {
         NodeRecord record = view.records().get(member);
         return record != null && Start.isHeldBack(record, server);
     }

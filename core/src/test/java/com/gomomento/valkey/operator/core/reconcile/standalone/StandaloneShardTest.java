@@ -101,10 +101,10 @@ class StandaloneShardTest extends ShardFixture {
     }
 
     @Test
-    void noConnectionIsHeldToAStandaloneServer() {
+    void aConnectionIsHeldToNoticeTheCrashOfAReplica() {
         failovers().hold(Scene.KEY, List.of(target(first)), _ -> Optional::empty);
 
-        assertThat(held).isEqualTo(Map.of(Scene.KEY, List.of()));
+        assertThat(held).isEqualTo(Map.of(Scene.KEY, List.of(target(first))));
     }
 
     @Test

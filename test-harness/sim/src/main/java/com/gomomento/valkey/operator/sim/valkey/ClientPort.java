@@ -20,8 +20,7 @@ final class ClientPort {
         if (redirection.isPresent()) {
             return redirection.get();
         }
-        // Only servers without a replica get this directive here.
-        if ("1".equals(server.directives().get(Configuration.MIN_REPLICAS))) {
+        if (lacksReplica()) {
             return Reply.error("NOREPLICAS Not enough good replicas to write.");
         }
         if (server.pausesWrites()) {
@@ -32,6 +31,11 @@ final class ClientPort {
         }
         server.replication().change(name, OptionalLong.of(version));
         return Reply.OK;
+    }
+
+    boolean lacksReplica() {
+        return "1".equals(server.directives().get(Configuration.MIN_REPLICAS))
+                && !server.acknowledgements().hasGoodReplica();
     }
 
     Reply read(int slot, int key, boolean asking) {

@@ -62,6 +62,8 @@ final class Reports {
                         .withAppendOnlyFile(server.persistence().map(Persistence::report))
                         .withModules(Optional.of(server.modules()))
                         .withHistory(Optional.of(server.replication().report()))
+                        .withHearsReplica(server.acknowledgements().hearsReplica())
+                        
                         .withPingOverdueSeconds(
                                 knowsPingPeriod && server.replication().up() ? overdueSeconds() : 0));
     }

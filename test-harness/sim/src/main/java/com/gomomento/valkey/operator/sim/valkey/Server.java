@@ -38,6 +38,7 @@ public final class Server extends AdministeredServer {
     private final OpenSlots openSlots;
     private final ClusterCommands commands;
     private final ClientPort clients;
+    private final Acknowledgements acknowledgements;
     private final Memory memory;
     private final Reports reports;
 
@@ -72,6 +73,7 @@ public final class Server extends AdministeredServer {
         this.openSlots = new OpenSlots(network, this);
         this.commands = new ClusterCommands(network, this);
         this.clients = new ClientPort(this);
+        this.acknowledgements = new Acknowledgements(network, this);
         this.memory = new Memory(network, this);
     }
 
@@ -244,6 +246,11 @@ public final class Server extends AdministeredServer {
         return answers() && clusterOk() && table.self.isPrimary() ? table.self.slots : SlotSet.EMPTY;
     }
 
+    /** True if the server would answer a write to its slots with {@code NOREPLICAS}. */
+    public boolean refusesWithoutReplica() {
+        return !serves().isEmpty() && clients.lacksReplica();
+    }
+
     /** Returns the slots that the server considers its own, even if it does not serve them now. Empty for a replica. */
     public SlotSet ownSlots() {
         return table.self.isPrimary() ? table.self.slots : SlotSet.EMPTY;
@@ -316,6 +323,7 @@ public final class Server extends AdministeredServer {
         memory.beat();
         table.bans(network.now());
         replication.beat();
+        persistence.ifPresent(_ -> acknowledgements.listen());
         migrations.beat();
         election.beat();
         persistence.ifPresent(Persistence::beat);
@@ -392,6 +400,10 @@ public final class Server extends AdministeredServer {
 
     Replication replication() {
         return replication;
+    }
+
+    Acknowledgements acknowledgements() {
+        return acknowledgements;
     }
 
     Heartbeat heartbeat() {

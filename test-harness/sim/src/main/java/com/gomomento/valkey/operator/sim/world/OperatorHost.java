@@ -238,6 +238,7 @@ final class OperatorHost {
     void replace(long restartAfterMillis) {
         if (!life.ended()) {
             leadership.ifPresent(Leadership::release);
+            operator.orElseThrow().finish();
             pods++;
             crash(restartAfterMillis);
         }

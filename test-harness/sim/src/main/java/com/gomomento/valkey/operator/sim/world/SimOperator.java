@@ -65,6 +65,16 @@ final class SimOperator {
         pausedUntilMillis = timeline.nowMillis() + millis;
     }
 
+    /** Does what the real program does after SIGTERM, when it has stopped its steps. */
+    void finish() {
+        pause(Duration.ofHours(1).toMillis());
+        try {
+            loop.lastTasks().forEach(Runnable::run);
+        } catch (Life.Ended _) {
+            // It has crashed meanwhile.
+        }
+    }
+
     long pausedForMillis() {
         return Math.max(0, pausedUntilMillis - timeline.nowMillis());
     }

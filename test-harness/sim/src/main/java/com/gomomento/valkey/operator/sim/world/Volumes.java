@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.sim.Dice;
+import com.gomomento.valkey.operator.sim.check.BoundedLoss;
 import com.gomomento.valkey.operator.sim.check.NoOlderCopy;
 import com.gomomento.valkey.operator.sim.check.NoSilentLoss;
 import com.gomomento.valkey.operator.sim.check.RoomOnDisks;
@@ -45,6 +46,7 @@ final class Volumes {
         world.invariants().add(new NoOlderCopy(world.truth(), synced));
         world.invariants().add(new VolumesKept(world.truth(), synced));
         world.invariants().add(new RoomOnDisks(world.truth()));
+        world.invariants().add(new BoundedLoss(world.truth()));
         this.noSilentLoss = new NoSilentLoss(world.truth(), volumes);
         world.invariants().add(noSilentLoss);
         world.api().listen(this::tell);

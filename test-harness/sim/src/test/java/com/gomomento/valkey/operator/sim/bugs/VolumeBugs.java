@@ -3,6 +3,8 @@ package com.gomomento.valkey.operator.sim.bugs;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.plan.Planning;
+import com.gomomento.valkey.operator.core.plan.primaries.RequireReplicaRule;
+import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.volumes.AppendOnlyFileRule;
 import com.gomomento.valkey.operator.core.plan.volumes.RecoveryRule;
 import com.gomomento.valkey.operator.core.plan.volumes.RetireVolumesRule;
@@ -67,6 +69,14 @@ final class VolumeBugs {
                         HistoricalBug.with(Map.of(RetireVolumesRule.class, new DeleteWithTheMember())),
                         VolumeBugs::deathDuringFirstFile,
                         23),
+                bug(
+                        "WritesBehindAPartition",
+                        "S39",
+                        HistoricalBug.with(Map.of(RequireReplicaRule.class, (Rule.Repair) (_, _) -> {})),
+                        seed -> Scenarios.read("seed=" + seed
+                                + " heal=70000 cluster=cache replicas=1 standalone volumes CUT_PRIMARY_OFF@20000/"
+                                + seed),
+                        2),
                 bug(
                         "FsyncOnAFullDisk",
                         "S33",

@@ -371,7 +371,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
 
     /** Returns the Lease in the namespace of this pod, which is the operator's own. */
     public LeasePort lease(String namespace, String pod, InstantSource clock) {
-        return new Leases(api, new ObjectName(namespace, pod), clock);
+        return new Leases(api, new ObjectName(namespace, pod), clock, executor.onlyOperator());
     }
 
     /** Returns the port for utilization and autoscaling. Use it only after {@link #awaitSynced} returned true. */

@@ -153,6 +153,26 @@ final class PodPlacement {
         return Map.of("nodeAffinity", terms);
     }
 
+    static Map<String, Object> awayFrom(String machine, Map<String, Object> pod) {
+        Map<String, Object> term = Map.of("weight", 1, "preference", Map.of("matchFields", noneOf(List.of(machine))));
+        return adding(pod, List.of("spec", "affinity", "nodeAffinity", PREFERRED), term);
+    }
+
+    /** Returns a copy of an object with one more item in the list at this path. */
+    private static Map<String, Object> adding(Map<?, ?> object, List<String> path, Object item) {
+        Map<String, Object> copy = new TreeMap<>();
+        object.forEach((name, value) -> copy.put(name.toString(), value));
+        String name = path.getFirst();
+        if (path.size() > 1) {
+            copy.put(name, adding((Map<?, ?>) copy.getOrDefault(name, Map.of()), path.subList(1, path.size()), item));
+        } else {
+            List<Object> items = new ArrayList<>((List<?>) copy.getOrDefault(name, List.of()));
+            items.add(item);
+            copy.put(name, items);
+        }
+        return copy;
+    }
+
     /** Kubernetes allows one value in each requirement on a field. */
     private static List<Map<String, Object>> noneOf(List<String> machines) {
         return machines.stream()

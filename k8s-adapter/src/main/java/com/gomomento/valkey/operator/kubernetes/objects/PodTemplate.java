@@ -112,6 +112,11 @@ public final class PodTemplate {
         return OwnedObjects.withMarks(pod, labels, annotations);
     }
 
+    /** Returns a copy of a pod that prefers other Kubernetes nodes than this one. Each preference of the user weighs at least as much. */
+    public static Map<String, Object> awayFrom(String machine, Map<String, Object> pod) {
+        return PodPlacement.awayFrom(machine, pod);
+    }
+
     static void addOptions(Map<String, Object> spec, PodOptions options) {
         options.priorityClassName().ifPresent(name -> spec.put("priorityClassName", name));
         if (!options.imagePullSecrets().isEmpty()) {

@@ -43,11 +43,16 @@ public final class KubernetesActions {
 
     public KubernetesActions(
             OwnedWriter writer, StatusWriter status, Mirror mirror, KnownCredentials known, VolumeWriter volumes) {
-        this.members = new MemberCreation(writer, volumes);
+        this.members = new MemberCreation(writer, volumes, new OnlyOperator());
         this.writer = writer;
         this.status = status;
         this.mirror = mirror;
         this.known = known;
+    }
+
+    /** Returns what tells new members where the only operator runs. */
+    public OnlyOperator onlyOperator() {
+        return members.operator();
     }
 
     public ActionResult run(ClusterDeclaration owner, KubernetesAction action) {

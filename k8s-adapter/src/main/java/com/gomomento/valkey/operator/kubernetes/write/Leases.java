@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Reads and writes the Lease in the namespace of the operator's own pod, which is {@code self}. */
-public record Leases(ApiServer api, ObjectName self, InstantSource clock) implements LeasePort {
+public record Leases(ApiServer api, ObjectName self, InstantSource clock, OnlyOperator only) implements LeasePort {
     private static final String SILENT_SERVERS = Markers.PREFIX + "silent-servers";
 
     /** Kubernetes demands exactly six digits after the seconds. */
@@ -82,10 +82,16 @@ public record Leases(ApiServer api, ObjectName self, InstantSource clock) implem
             // The call has failed, or the operators do not have this label.
             return Optional.empty();
         }
-        return Optional.of(pods.stream()
+        Set<String> others = pods.stream()
                 .filter(pod -> !pod.objectName().equals(self) && !pod.terminating() && runsOrStarts(pod))
                 .map(pod -> pod.objectName().name())
-                .collect(Collectors.toSet()));
+                .collect(Collectors.toSet());
+        Optional<String> machine = pods.stream()
+                .filter(pod -> pod.objectName().equals(self))
+                .findFirst()
+                .flatMap(pod -> pod.at("spec").text("nodeName"));
+        only.runsOn(others.isEmpty() ? machine : Optional.empty());
+        return Optional.of(others);
     }
 
     private boolean runsOrStarts(KubeObject pod) {

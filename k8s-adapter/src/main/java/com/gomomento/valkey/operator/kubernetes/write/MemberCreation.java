@@ -22,7 +22,7 @@ import java.util.function.Function;
  *
  * <p>A lost pod is never created again, even if an old view asks for it. Its replacement gets a new name.
  */
-record MemberCreation(OwnedWriter writer, VolumeWriter volumes) {
+record MemberCreation(OwnedWriter writer, VolumeWriter volumes, OnlyOperator operator) {
 
     ActionResult create(ClusterDeclaration owner, CreateMember member) {
         if (VolumePods.isOnOldVolume(member) && volumes.preparer().isEmpty()) {
@@ -70,7 +70,8 @@ record MemberCreation(OwnedWriter writer, VolumeWriter volumes) {
     }
 
     private ActionResult pod(ClusterDeclaration owner, CreateMember member, Optional<VolumePods.Mount> mount) {
-        Function<ClusterDeclaration, Creation> create = cluster -> PodCreation.create(writer, cluster, member, mount);
+        Function<ClusterDeclaration, Creation> create =
+                cluster -> PodCreation.create(writer, cluster, member, mount, operator.toAvoid(member));
         boolean besideOldPod = writer.pods(owner).stream()
                 .anyMatch(pod ->
                         member.replaces().equals(Optional.of(pod.name())) && !pod.finished() && !pod.terminating());

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.PodTemplate;
 import com.gomomento.valkey.operator.kubernetes.objects.VolumePods;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -24,7 +25,11 @@ final class PodCreation {
      * later.
      */
     static Creation create(
-            OwnedWriter writer, ClusterDeclaration owner, CreateMember member, Optional<VolumePods.Mount> mount) {
+            OwnedWriter writer,
+            ClusterDeclaration owner,
+            CreateMember member,
+            Optional<VolumePods.Mount> mount,
+            Optional<String> avoided) {
         boolean logsIn;
         if (member.spec().server().exporter().isPresent()) {
             Answer answer = writer.fetch(ResourceKind.SECRET, Names.access(owner.key()));
@@ -36,10 +41,14 @@ final class PodCreation {
             logsIn = false;
         }
         ObjectName name = Names.member(owner.key(), member.name());
-        return withAllowedIds(
-                owner,
-                fixedIds -> writer.create(
-                        ResourceKind.POD, owner, name, PodTemplate.pod(owner, member, mount, fixedIds, logsIn)));
+        return withAllowedIds(owner, fixedIds -> {
+            Map<String, Object> pod = PodTemplate.pod(owner, member, mount, fixedIds, logsIn);
+            return writer.create(
+                    ResourceKind.POD,
+                    owner,
+                    name,
+                    avoided.map(machine -> PodTemplate.awayFrom(machine, pod)).orElse(pod));
+        });
     }
 
     /** Creates a pod with the operator's user and group. If an admission policy refuses them, and the spec names none, the platform chooses. */

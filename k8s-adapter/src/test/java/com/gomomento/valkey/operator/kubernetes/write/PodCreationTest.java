@@ -68,7 +68,11 @@ class PodCreationTest {
         try (FakeApiServer server = new FakeApiServer(this::answer);
                 ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL)) {
             return PodCreation.create(
-                    new OwnedWriter(api, new Mirror()), Fixtures.declaration(), member, Optional.empty());
+                    new OwnedWriter(api, new Mirror()),
+                    Fixtures.declaration(),
+                    member,
+                    Optional.empty(),
+                    Optional.empty());
         }
     }
 

@@ -32,8 +32,8 @@ def await_stream(ip: str) -> None:
 class Standalone(Cluster):
     """The cluster `bench` with one replica. Each event returns when the cluster is healthy again."""
 
-    def __init__(self):
-        super().__init__(1, 1, mode="Standalone")
+    def __init__(self, **more):
+        super().__init__(1, 1, mode="Standalone", **more)
         self.ip = kubectl("-n", NAMESPACE, "get", "service", SERVICE, "-o", "jsonpath={.spec.clusterIP}")
         until("a primary with a replica behind the Service", lambda: has_replica(self.ip))
 
@@ -41,6 +41,18 @@ class Standalone(Cluster):
         await_stream(self.ip)
         with self.replacing(self.pods(primary=True)) as pods:
             send(pods, signal.SIGKILL)
+
+    def kill_replica(self) -> None:
+        old = self.pods(primary=False)
+        send(old, signal.SIGKILL)
+        until("the end of the old replica", lambda: old[0]["metadata"]["uid"] not in (pod["metadata"]["uid"] for pod in self.pods()))
+        self.healthy()
+
+    def lose_replicas_node(self) -> None:
+        with dead(away_from_the_operator(self, lambda cluster: cluster.pods(primary=False)[0])):
+            # A primary that still required its replica would refuse writes after 12 s.
+            time.sleep(15)
+        self.healthy()
 
     def lose_node(self) -> None:
         with dead(away_from_the_operator(self, lambda cluster: cluster.pods(primary=True)[0])):

@@ -41,6 +41,7 @@ import com.gomomento.valkey.operator.core.plan.primaries.HandoverRule;
 import com.gomomento.valkey.operator.core.plan.primaries.LostWritesRule;
 import com.gomomento.valkey.operator.core.plan.primaries.MisplacedPrimaryRule;
 import com.gomomento.valkey.operator.core.plan.primaries.RejoinDelayRule;
+import com.gomomento.valkey.operator.core.plan.primaries.RequireReplicaRule;
 import com.gomomento.valkey.operator.core.plan.primaries.SpreadRule;
 import com.gomomento.valkey.operator.core.plan.primaries.TakeoverRule;
 import com.gomomento.valkey.operator.core.plan.resources.MaxmemoryRule;
@@ -139,6 +140,8 @@ public final class Planner {
             new Group("Rolling updates and removals", new RollRule(), new RetireRule()),
             // These act only if no rule before them has anything to do.
             new Group("Spreading over Kubernetes nodes", new SpreadRule(), new MoveApartRule()),
+            // It has to know of each planned failover and each deletion of a pod.
+            new Group("Primaries that may be cut off", new RequireReplicaRule()),
             new Group("Records of pods", new BudgetRule(), new BookkeepingRule(), new LostWritesRule()),
             // SkippedPrimaryRule has to know of a new term.
             new Group("Standalone primaries", new PrimaryRouteRule()),

@@ -48,9 +48,10 @@ class LostWritesOnVolumesIT {
         Path file = claims.lastFile(cut);
         machines.cut(cut.getSpec().getNodeName());
         try {
-            jobs.awaitHeirOf(cut);
+            // The primary takes writes only in the first 10 s of the partition.
             assertThat(jobs.call(cut.getStatus().getPodIP(), "SET", "entry", "behind the partition"))
                     .isEqualTo(new Reply.Text("OK"));
+            jobs.awaitHeirOf(cut);
         } finally {
             machines.mend(cut.getSpec().getNodeName());
         }

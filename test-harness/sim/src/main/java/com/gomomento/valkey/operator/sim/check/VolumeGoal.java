@@ -59,9 +59,9 @@ public final class VolumeGoal {
                 .or(() -> storage.flatMap(wanted -> fsync(truth, cluster, wanted)))
                 .or(() -> storage.flatMap(_ -> untriedImage(truth, cluster)))
                 .or(() -> truth.roster().existing(cluster.uid()).stream()
-                        .filter(process -> "panic"
-                                        .equals(process.server().directives().get(ServerConfig.ON_FAILED_COMMAND))
-                                || "1".equals(process.server().directives().get("min-replicas-to-write")))
+                        .filter(process ->
+                                "panic".equals(process.server().directives().get(ServerConfig.ON_FAILED_COMMAND))
+                                        || requiresReplicaInVain(process, truth))
                         .findFirst()
                         .map(process -> process + " still has the directives with which it loaded its volume"));
     }
@@ -80,6 +80,14 @@ public final class VolumeGoal {
         return listed.flatMap(UnusedVolume::expiresAt).filter(soon::isBefore).isPresent()
                 ? Optional.empty()
                 : Optional.of("is left over");
+    }
+
+    /** Only a primary with a replica in sync may have that directive. */
+    private static boolean requiresReplicaInVain(Roster.Instance process, Truth truth) {
+        return "1".equals(process.server().directives().get("min-replicas-to-write"))
+                && (process.server().ownSlots().isEmpty()
+                        || truth.roster().existing(process.clusterUid()).stream()
+                                .noneMatch(other -> other.server().inSyncWith(process.server())));
     }
 
     private static Optional<String> untriedImage(Truth truth, Stored cluster) {

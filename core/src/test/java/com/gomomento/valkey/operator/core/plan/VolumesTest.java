@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
+import com.gomomento.valkey.operator.core.volume.Finding;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
@@ -114,7 +115,8 @@ class VolumesTest {
         world.giveVolume(successor);
         world.change(world.volume(successor), volume -> {
             volume.name = "lost";
-            volume.notes.put(VolumeNotes.POSITION, VolumeNotes.text(world.volume(replica), VolumeNotes.POSITION));
+            volume.notes.put(VolumeNotes.MEMBER, "gone");
+ volume.notes.put(Finding.ANNOTATION, Finding.RETIRED.name());
         });
         successor.joined = false;
         successor.appendOnlyFile = Optional.of(VolumeScene.REWRITING);

@@ -117,10 +117,7 @@ final class Findings {
         if (EarlierDoubt.isOpen(volume) || LastServer.mayHaveLed(volume, situation)) {
             return Optional.empty();
         }
-        boolean retired = VolumeNotes.position(volume).isEmpty()
-                || (situation.cluster().volumes().user(volume).isEmpty()
-                        && LastServer.hasEndedAsPlanned(volume, situation));
-        return Optional.of(retired ? Finding.RETIRED : Finding.REPLICA);
+        return Optional.of(VolumeNotes.position(volume).isEmpty() ? Finding.RETIRED : Finding.REPLICA);
     }
 
     private static Optional<Finding> ofFiles(CandidateVolume read, Situation situation) {
@@ -143,12 +140,13 @@ final class Findings {
             // A power cut may have emptied the nodes.conf of a replica that was elected out of sight.
             boolean unknown = read.nodes().isEmpty()
                     && (LastServer.wasOutOfSight(volume) || read.position().isEmpty());
-            return Optional.of(unknown ? Finding.INCONCLUSIVE : planned ? Finding.RETIRED : Finding.REPLICA);
+            return Optional.of(unknown ? Finding.INCONCLUSIVE : Finding.REPLICA);
         }
         Optional<SyncPoint.Received> received = SyncPoint.of(volume).flatMap(SyncPoint::received);
         if (!read.led() && read.nodes().isPresent() && (planned || hasCopiedSuccessor(read, received))) {
-            return Optional.of(planned ? Finding.RETIRED : Finding.REPLICA);
-        }
+            // As a replica, it may have got writes that a later primary lacks.
+ return Optional.of(planned && LastServer.isSuccessorPrimary(volume, situation) ? Finding.RETIRED : Finding.REPLICA);
+ }
         if (received.isEmpty() || files.growth().isEmpty()) {
             boolean drained =
                     read.led() && read.slots().isEmpty() && received.isEmpty() && !LastServer.wasOutOfSight(volume);
@@ -194,9 +192,8 @@ final class Findings {
                         && SyncPoint.of(volume)
                                 .filter(point -> point.received().isEmpty())
                                 .isPresent();
-                ofFiles(other, situation)
+                Finding.of(volume).or(() -> ofFiles(other, situation))
                         .or(() -> handedOver ? Optional.of(Finding.INCONCLUSIVE) : Optional.empty())
-                        .filter(_ -> Finding.of(volume).isEmpty())
                         .map(found -> found == Finding.RETIRED && !other.isBlank() ? Finding.REPLICA : found)
                         .ifPresent(found -> draft.volumes().note(volume, Finding.ANNOTATION, found.name()));
             }

@@ -208,14 +208,24 @@ final class LastServer {
 
     /** True if the server has left as planned with nothing of its own, and the shard's primary is still the one that had its data. */
     static boolean wasRetired(Volume volume, Situation situation) {
-        if (situation.cluster().volumes().user(volume).isPresent()) {
-            return false;
-        }
         String noted = VolumeNotes.text(volume, LEAVES);
-        return hasEndedAsPlanned(volume, situation)
+        return situation.cluster().volumes().user(volume).isEmpty()
+                && hasEndedAsPlanned(volume, situation)
                 && VolumeNotesRule.owner(volume, situation)
-                        .map(owner -> owner.liveId().value().equals(noted))
+                        .map(owner -> owner.liveId().value().equals(noted) || hasOnlyFollowed(volume, owner, situation))
                         .orElse(noted.equals(NO_SLOTS) && situation.complete());
+    }
+
+    private static boolean hasOnlyFollowed(Volume volume, Member owner, Situation situation) {
+        return !mayHaveLed(volume, situation)
+                && position(volume, situation).map(Position::epoch).equals(owner.self().map(self -> self.epoch().value()));
+    }
+
+    /** True if the shard's primary is the replica that has taken over from a volume's server. */
+    static boolean isSuccessorPrimary(Volume volume, Situation situation) {
+        return SyncPoint.of(volume)
+                .flatMap(point -> VolumeNotesRule.owner(volume, situation).flatMap(owner -> branch(owner, point.stream())))
+                .isPresent();
     }
 
     static boolean hasEndedAsPlanned(Volume volume, Situation situation) {

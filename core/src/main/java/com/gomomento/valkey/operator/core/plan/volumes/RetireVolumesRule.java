@@ -198,7 +198,7 @@ public final class RetireVolumesRule implements Rule.Repair {
                 .map(noted -> noted.next(situation.now(), keep))
                 .orElseGet(() -> UnusedTime.begin(situation.now()));
         if (finding == Finding.RETIRED
-                || (finding == Finding.REPLICA && !VolumeNotesRule.hadData(volume))
+                
                 || !time.end(keep).isAfter(situation.now())) {
             delete(volume, situation, draft);
             return Optional.empty();

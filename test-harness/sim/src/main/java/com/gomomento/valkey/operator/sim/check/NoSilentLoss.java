@@ -34,10 +34,8 @@ public final class NoSilentLoss extends Invariant {
     private static final class Fate {
         final String cluster;
         final String claim;
-        boolean deletedEarly;
-
-        /** When its last server ended. */
-        long unusedSinceMillis;
+        /** When an operator deleted it, less the time for which it had to stay. */
+        long keptFromMillis = Long.MAX_VALUE;
 
         /** The version of each key that the other primaries had when an operator deleted the claim. */
         final Map<Long, Long> servedThen = new HashMap<>();
@@ -94,7 +92,7 @@ public final class NoSilentLoss extends Invariant {
                 .map(Storage::keepUnused)
                 .findFirst()
                 .orElse(Storage.KEEP_UNUSED);
-        fate.deletedEarly = now() - fate.unusedSinceMillis < keep.toMillis();
+        fate.keptFromMillis = now() - keep.toMillis();
         truth().roster().existing(claim.claim().annotations().getOrDefault(VolumeNotes.CLUSTER, "")).stream()
                 .filter(owner -> !owner.disk().equals(volumes.disk(claim)) && truth().podStays(owner))
                 .forEach(owner -> fate.servedThen.putAll(served(owner.server())));
@@ -110,11 +108,6 @@ public final class NoSilentLoss extends Invariant {
 
     private Optional<Fate> fate(Stored claim) {
         return volumes.disk(claim).map(disk -> fates.computeIfAbsent(disk, _ -> new Fate(claim)));
-    }
-
-    @Override
-    public void ending(Roster.Instance instance) {
-        instance.disk().map(fates::get).ifPresent(fate -> fate.unusedSinceMillis = now());
     }
 
     @Override
@@ -193,7 +186,7 @@ public final class NoSilentLoss extends Invariant {
         String words = "the cluster lacks the write that " + write.server() + " acknowledged at " + write.atMillis()
                 + " ms, and ";
         check(
-                holders.stream().anyMatch(fate -> !fate.deletedEarly),
+                holders.stream().anyMatch(fate -> write.atMillis() <= fate.keptFromMillis),
                 () -> words + "an operator has deleted volume " + holders.getFirst().claim
                         + ", which had it, before its time");
         // A new cluster of the same name owes no report for volumes that it has never had.

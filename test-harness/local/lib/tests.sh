@@ -207,7 +207,7 @@ command_test_part() {
             "$ROOT/test-harness/canary/check.sh"
             ;;
         sim) test_sim "${1:-all}" ;;
-        api) "$ROOT/test-harness/api/check.sh" ;;
+        api) test_api ;;
         image)
             test_image
             test_dockerfile
@@ -244,6 +244,15 @@ test_shell() {
     mapfile -t scripts < <(shell_scripts)
     (cd "$ROOT" && shellcheck --external-sources --check-sourced "${scripts[@]}")
     say "shellcheck: ${#scripts[@]} scripts and what they source, nothing found"
+}
+
+# test_api: the modules before examples/embedding have no such test, so Maven would also pass if it ran none.
+test_api() {
+    local report=$ROOT/examples/embedding/target/surefire-reports/TEST-example.embedding.ReleasedProgramsTest.xml
+    rm -f "$report"
+    "${MAVEN_BUILT[@]}" -q -pl examples/embedding -Dtest=ReleasedProgramsTest -Dsurefire.failIfNoSpecifiedTests=false surefire:test
+    [ -e "$report" ] || die "test api: Maven has not run ReleasedProgramsTest"
+    say "api: the programs of the last release compile and pass"
 }
 
 # test_sim all|sample|short: the fresh worlds of CI run in the same JVM, because a new one is slow for its first minute.

@@ -55,7 +55,7 @@ class CommandsIT {
             entry("./dev test soak --seed 6681 --days 2", OWN_INSTANCE),
             entry("./dev test soak --list", OWN_INSTANCE),
             entry(
-                    "./mvnw -q -pl core test -Dtest='PlanTranscript*,ApiTest,DecisionTableTest'"
+                    "./mvnw -q -pl core test -Dtest='PlanTranscript*,DecisionTableTest'"
                             + " -Dtest.jvm.args=-Dtranscripts.write=true",
                     WRITES),
             entry(

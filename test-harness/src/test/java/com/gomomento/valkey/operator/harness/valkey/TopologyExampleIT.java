@@ -18,6 +18,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class TopologyExampleIT {
 
     private static final Path ROOT = Path.of("..");
+    private static final String PROGRAM = "examples/embedding/src/main/java/example/embedding/Topology.java";
+
+    private Path program = ROOT.resolve(PROGRAM);
 
     @TempDir
     private Path folder = Path.of(".");
@@ -35,6 +38,21 @@ class TopologyExampleIT {
             assertThat(run(server, "another-password"))
                     .contains("does not answer", "AUTHENTICATION")
                     .doesNotContain("another-password");
+        }
+    }
+
+    /** {@code ReleasedProgramsTest} has no server, so it only compiles this program. */
+    @Test
+    void theProgramOfTheLastReleaseSeesTheTopology() throws IOException, InterruptedException {
+        program = folder.resolve("Topology.java");
+        Process git = new ProcessBuilder("git", "show", "f10367e5:" + PROGRAM)
+                .redirectOutput(program.toFile())
+                .start();
+        assertThat(git.waitFor()).as("the exit status of git show").isZero();
+        try (ValkeyServers servers = new ValkeyServers()) {
+            ValkeyServer server = withViewer(servers.start(Release.V9_1));
+
+            assertThat(run(server, "viewer-password")).contains(server.call("CLUSTER", "MYID") + " OK primary of ");
         }
     }
 
@@ -70,12 +88,7 @@ class TopologyExampleIT {
                 "-cp",
                 System.getProperty("java.class.path")));
         command.addAll(List.of(options));
-        command.addAll(List.of(
-                ROOT.resolve("examples/embedding/src/main/java/example/embedding/Topology.java")
-                        .toString(),
-                server.ip(),
-                Integer.toString(ValkeyServer.PORT),
-                "viewer"));
+        command.addAll(List.of(program.toString(), server.ip(), Integer.toString(ValkeyServer.PORT), "viewer"));
         Path output = folder.resolve("output");
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());

@@ -54,7 +54,10 @@ public final class RollRule implements Rule.Change {
             draft.because(Reason.Kind.BLOCKED, lack.get());
             return;
         }
-        int all = situation.spec().members();
+        int all = situation.spec().membersPerShard()
+                * (int) situation.shards().values().stream()
+                        .filter(Shard::wanted)
+                        .count();
         long current = situation.live().stream()
                 .filter(member -> situation.shardOf(member).wanted() && !outdated(member, situation))
                 .count();

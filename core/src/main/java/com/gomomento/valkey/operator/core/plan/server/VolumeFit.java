@@ -41,6 +41,14 @@ public final class VolumeFit {
                         .isPresent();
     }
 
+    /** True if the spec has {@code storage}, and the rolling update has yet to replace a pod that has no volume. */
+    public boolean awaitsFirstVolumes() {
+        return storage.isPresent()
+                && cluster.formed()
+                && cluster.members().values().stream()
+                        .anyMatch(member -> !member.lost() && member.pod().isPresent() && !member.hasVolume());
+    }
+
     /** True if a pod waits for a volume that is gone, or that has never existed and differs from the spec. */
     boolean waitsInVain(PodView pod) {
         if (pod.details().volume().isEmpty() || pod.phase() != PodView.Phase.PENDING) {

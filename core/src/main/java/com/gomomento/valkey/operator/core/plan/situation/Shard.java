@@ -10,7 +10,8 @@ import java.util.Optional;
  * The members that were made for one shard. A member's ValkeyNode says which shard that is, never gossip.
  *
  * @param id position in the spec
- * @param wanted whether the spec has this shard. Otherwise it is drained and removed.
+ * @param wanted whether the spec has this shard, or it keeps its slots until the cluster has its first volumes. Otherwise it is
+ *     drained and removed.
  * @param members all members, by seat
  * @param live members that answer
  * @param standing members that are not lost

@@ -73,9 +73,14 @@ final class Shards {
                 .max(BY_EPOCH);
         Optional<Member> lead = owner.or(() -> designated(members));
         lead.flatMap(Member::machine).ifPresent(machine -> leads.merge(machine, 1, Integer::sum));
+        // No slots move before all pods have volumes. If the rolling update left out a shard that leaves, that time
+        // would never come.
+        boolean staysForVolumes = owner.isPresent()
+                && id.index() >= inputs.spec().shards()
+                && inputs.volumes().awaitsFirstVolumes();
         return new Shard(
                 id,
-                id.index() < inputs.spec().shards(),
+                id.index() < inputs.spec().shards() || staysForVolumes,
                 List.copyOf(members),
                 members.stream().filter(Member::live).toList(),
                 members.stream().filter(member -> !member.lost()).toList(),

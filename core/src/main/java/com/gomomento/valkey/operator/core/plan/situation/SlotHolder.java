@@ -25,7 +25,11 @@ public record SlotHolder(Shard shard, Optional<Member> member, SlotSet slots, bo
         for (Shard shard : situation.shards().values()) {
             SlotSet held = held(shard, situation).minus(dealt);
             dealt = dealt.plus(held);
-            holders.add(new SlotHolder(shard, shard.lead(), held, shard.wanted()));
+            holders.add(new SlotHolder(
+                    shard,
+                    shard.lead(),
+                    held,
+                    shard.id().index() < situation.spec().shards()));
         }
         for (Member member : situation.live()) {
             Shard shard = situation.shardOf(member);
@@ -36,6 +40,11 @@ public record SlotHolder(Shard shard, Optional<Member> member, SlotSet slots, bo
             }
         }
         return holders;
+    }
+
+    /** True if this is a member that owns slots beside its shard's lead. */
+    public boolean isSecondPrimary() {
+        return !member.equals(shard.lead());
     }
 
     /** Returns the slots of a shard: those of its owner or, while none is live, those that views give to its members. */

@@ -5,9 +5,11 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
+import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.OutsideClients;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.SlotHolder;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -15,6 +17,19 @@ import java.util.stream.Stream;
 final class MoveFitness {
 
     private MoveFitness() {}
+
+    /**
+     * True if a move waits for the rolling update that brings the first volumes. Keys belong to their source until the move has ended. If a
+     * source without a volume died meanwhile, the only copy of its newer keys would be on a volume that has never owned them.
+     *
+     * <p>Two moves go on, because the rolling update waits for them. One takes the slots of a second primary. The other spreads data that
+     * does not fit into the smaller pods of the spec.
+     */
+    static boolean awaitsFirstVolumes(SlotHolder from, Situation situation) {
+        return situation.inputs().volumes().awaitsFirstVolumes()
+                && !from.isSecondPrimary()
+                && !(from.stays() && MemoryFit.lack(situation).isPresent());
+    }
 
     static boolean bothSyncEachWrite(Member source, Member target) {
         return source.syncsEachWrite() && target.syncsEachWrite();

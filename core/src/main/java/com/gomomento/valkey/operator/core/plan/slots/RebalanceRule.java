@@ -42,6 +42,7 @@ import java.util.stream.Stream;
  *
  * <p>Evidence: both ends serve clients, all views agree on their slots, and neither shard is changing its primary. The data fits
  * into the target, and the disks of both shards have room. Outside clients reach the target. The other primaries keep a majority.
+ * With {@code spec.storage}, every pod has a volume.
  *
  * <p>Guard: the source owns the slots, knows the target as healthy, and takes part in no other move. The target has
  * the source's databases, modules and functions. A slot with a key that would block its server for too long is not opened.
@@ -173,6 +174,10 @@ public final class RebalanceRule implements Rule.Change {
             Draft draft) {
         SlotHolder from = holders.get(move.from());
         SlotHolder to = holders.get(move.to());
+        if (MoveFitness.awaitsFirstVolumes(from, situation)) {
+            draft.resharding().waitForPods();
+            return Optional.of("every pod has a volume");
+        }
         if (cannotStart(to.shard())) {
             draft.resharding().waitForPods();
         }

@@ -29,7 +29,7 @@ metadata:
 spec:
   configRef: orders
   shards: 3                   # With three or more shards, Valkey can elect a new primary even while the operator is down.
-  replicasPerShard: 1         # The default is 0. Without a replica, a shard loses its data with its only pod.
+  replicasPerShard: 1         # This is the default. Without a replica, a shard loses its data with its only pod.
   placement:
     # The pods of a shard run in different zones, or stay Pending. Your Kubernetes nodes need the label topology.kubernetes.io/zone.
     # Without zones, write bestEffort. The pods of a shard then still run on different Kubernetes nodes where that is possible.

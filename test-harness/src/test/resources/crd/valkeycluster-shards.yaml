@@ -2,7 +2,8 @@ kind: ValkeyCluster
 rule: There are 1 to 500 shards, and up to 500 pods.
 base: {configRef: production}
 accepted:
-  - spec: {shards: 500}
+  - spec: {shards: 250}
+  - spec: {shards: 500, replicasPerShard: 0}
   - spec: {shards: 1, replicasPerShard: 499}
   - spec: {shards: 166, replicasPerShard: 2}
 refused:

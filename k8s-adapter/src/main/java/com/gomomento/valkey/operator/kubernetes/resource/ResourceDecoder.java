@@ -143,7 +143,7 @@ public final class ResourceDecoder {
                 root.object("status").time("formedAt"),
                 OverrideFields.configRef(root),
                 ShardFields.of(object).inForce(),
-                spec.integer("replicasPerShard").orElse(0),
+                ShardFields.replicas(spec),
                 readUsers(spec),
                 readTlsSecret(spec),
                 placement.texts("zones"),

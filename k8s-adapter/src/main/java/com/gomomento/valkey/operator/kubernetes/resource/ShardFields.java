@@ -31,9 +31,17 @@ public record ShardFields(int shards, Optional<Autoscaling> autoscaling, Optiona
         return autoscaling.map(bounds -> bounds.inForce(shards, scale)).orElse(shards);
     }
 
+    /**
+     * Returns {@code replicasPerShard}, with the CRD's default. The API server stores a default when it creates the object, so a cluster
+     * from the time when the default was 0 has the field.
+     */
+    static int replicas(Fields spec) {
+        return spec.integer("replicasPerShard").orElse(1);
+    }
+
     private static Autoscaling autoscaling(Fields spec) {
         Fields fields = spec.object("autoscaling");
-        int most = Autoscaling.mostShards(spec.integer("replicasPerShard").orElse(0));
+        int most = Autoscaling.mostShards(replicas(spec));
         return new Autoscaling(
                 Math.min(most, fields.requiredInteger("minShards")),
                 Math.min(most, fields.requiredInteger("maxShards")),

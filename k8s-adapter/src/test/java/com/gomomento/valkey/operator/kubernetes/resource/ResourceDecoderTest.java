@@ -106,7 +106,7 @@ class ResourceDecoderTest {
                 spec: {configRef: production, shards: 1, acl: null, placement: null, aFieldOfALaterVersion: 1}
                 """)));
 
-        assertThat(declaration.replicasPerShard()).isZero();
+        assertThat(declaration.replicasPerShard()).isOne();
         assertThat(declaration.generation()).isZero();
         assertThat(declaration.deleting()).isFalse();
         assertThat(declaration.formedAt()).isEmpty();

@@ -57,10 +57,12 @@ public final class ValkeyClusterHandle {
         return namespace;
     }
 
-    /** Creates it. */
+    /** Creates it. It has replicas only if the spec names them, because all scenarios share a small machine. */
     public ValkeyClusterHandle create(Map<String, Object> spec) {
         history.note("create " + name + " " + spec);
-        resource(Manifests.object(ValkeyKind.CLUSTER, namespace, name, spec)).create();
+        Map<String, Object> whole = new TreeMap<>(spec);
+        whole.putIfAbsent("replicasPerShard", 0);
+        resource(Manifests.object(ValkeyKind.CLUSTER, namespace, name, whole)).create();
         return this;
     }
 

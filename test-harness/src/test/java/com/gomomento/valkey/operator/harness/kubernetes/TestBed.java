@@ -139,7 +139,7 @@ final class TestBed implements AutoCloseable {
 
     TestCluster cluster(Fabric8KubernetesPort port, String where, String name, String configRef)
             throws InterruptedException {
-        create(ValkeyKind.CLUSTER, where, name, Map.of("configRef", configRef, "shards", 1));
+        create(ValkeyKind.CLUSTER, where, name, Map.of("configRef", configRef, "shards", 1, "replicasPerShard", 0));
         ClusterKey key = new ClusterKey(where, name);
         TestCluster.eventually(name + " is known", () -> port.clusters().contains(key));
         return new TestCluster(port, key);

@@ -272,7 +272,7 @@ class OneObjectIT {
             apiVersion: valkey.gomomento.com/v1alpha1
             kind: ValkeyCluster
             metadata: {name: shop}
-            spec: {mode: Standalone, password: {}}
+            spec: {mode: Standalone, replicasPerShard: 0, password: {}}
             """);
         kubectl.run("apply", "--as=team", "-n", namespace, "-f", manifest.toString());
         ValkeyClusterHandle cluster = scenario.handle("shop");

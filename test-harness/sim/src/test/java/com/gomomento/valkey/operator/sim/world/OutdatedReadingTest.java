@@ -18,7 +18,7 @@ class OutdatedReadingTest {
         apiVersion: valkey.gomomento.com/v1alpha1
         kind: ValkeyCluster
         metadata: {name: shop}
-        spec: {mode: Standalone, storage: {size: 4Gi}, resources: {memory: %s}}
+        spec: {mode: Standalone, replicasPerShard: 0, storage: {size: 4Gi}, resources: {memory: %s}}
         """;
 
     @Test

@@ -71,8 +71,19 @@ class SimulatedKubernetesTest {
     }
 
     @Test
+    void theShortestManifestOutlivesACrash() {
+        SimulatedKubernetes kubernetes = running(1, "");
+
+        kubernetes.killPrimary("shop", 0);
+        kubernetes.awaitState("shop", ACTIVE);
+
+        assertThat(kubernetes.status("shop").nodes()).hasSize(2);
+        assertThat(kubernetes.lostWrites("shop")).isZero();
+    }
+
+    @Test
     void theOnlyServerWithoutAVolumeLosesAllWrites() {
-        SimulatedKubernetes kubernetes = running(1, "mode: Standalone");
+        SimulatedKubernetes kubernetes = running(1, "mode: Standalone, replicasPerShard: 0");
         long written = kubernetes.acknowledgedWrites("shop");
 
         kubernetes.killPrimary("shop", 0);

@@ -77,7 +77,7 @@ make_operator_image() {
 
 # The tests of upgrades run the images of these commits, so that volumes and backups are written by each release's own programs.
 # The class Release of the tests names them, too.
-RELEASES=(5df8ce65 4d58affc)
+RELEASES=(5df8ce65 4d58affc f10367e5)
 
 # released_image_folder [COMMIT]: without a commit, how the path of each such folder begins.
 released_image_folder() {

@@ -47,7 +47,11 @@ public final class Operator {
                 "apply",
                 "-f",
                 cluster.repository().resolve("deploy/operator.yaml").toString());
-        // The manifest leaves the number as it is.
+        awaitOne();
+    }
+
+    /** The manifest leaves the number of operators as it is. */
+    private void awaitOne() {
         client.apps().deployments().inNamespace(NAMESPACE).withName(DEPLOYMENT).scale(1);
         awaitRollout();
     }
@@ -65,7 +69,7 @@ public final class Operator {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        awaitRollout();
+        awaitOne();
         String image = pods().getFirst().getSpec().getContainers().getFirst().getImage();
         if (!image.equals(release.image())) {
             throw new ScenarioFailure("the operator runs " + image + " instead of " + release.image());

@@ -8,7 +8,9 @@ public enum Release {
     /** Its volumes and backups have format 1. */
     FORMAT_THREE("5df8ce65"),
     /** Its volumes have format 2, and its backups format 1. */
-    FORMAT_FOUR("4d58affc");
+    FORMAT_FOUR("4d58affc"),
+    /** Its volumes have format 3, and its backups format 1. */
+    FORMAT_FIVE("f10367e5");
 
     private final String commit;
 

@@ -21,22 +21,36 @@ final class UpgradeFromRelease {
 
     private UpgradeFromRelease() {}
 
-    static void check(Release release, Scenario scenario, Path folder) throws IOException, GeneralSecurityException {
+    /** Further steps that one release needs. They share the upgrade, because that takes most of the time. */
+    interface Beside {
+        /** Runs under the release's operator and CRDs. */
+        void before() throws IOException;
+
+        /** Runs under today's. */
+        void after() throws IOException;
+    }
+
+    static void check(Release release, Scenario scenario, Path folder, Beside... further)
+            throws IOException, GeneralSecurityException {
         try {
             scenario.bench().operator().install(release, scenario.bench().machines());
-            upgrade(scenario, folder);
+            upgrade(scenario, folder, further);
         } finally {
             scenario.bench().operator().install();
         }
     }
 
-    private static void upgrade(Scenario scenario, Path folder) throws IOException, GeneralSecurityException {
+    private static void upgrade(Scenario scenario, Path folder, Beside... further)
+            throws IOException, GeneralSecurityException {
         Backups backups = new Backups(scenario);
         Authority ca = Authority.root(folder.resolve("ca"));
         Map<String, Object> standalone = Map.of("mode", "Standalone");
         Claims shop = create(scenario, ca, "shop", 2, 0, Map.of("backup", Map.of("store", backups.volume())));
         Claims jobs = create(scenario, ca, "jobs", 1, 1, standalone);
         Claims left = create(scenario, ca, "left", 1, 0, Map.of());
+        for (Beside steps : further) {
+            steps.before();
+        }
         for (Claims claims : List.of(shop, jobs, left)) {
             claims.active();
             new ApplicationData(claims.cluster()).write();
@@ -61,6 +75,9 @@ final class UpgradeFromRelease {
         }
         assertThat(shop.cluster().podNames()).isEqualTo(shopPods);
         assertThat(jobs.cluster().podNames()).isEqualTo(jobsPods);
+        for (Beside steps : further) {
+            steps.after();
+        }
 
         shop.killAll();
         jobs.killAll();

@@ -44,7 +44,7 @@ class TopologyExampleIT {
     /** {@code ReleasedProgramsTest} has no server, so it only compiles this program. */
     @Test
     void theProgramOfTheLastReleaseSeesTheTopology() throws IOException, InterruptedException {
-        program = folder.resolve("Topology.java");
+        program = Files.createDirectories(folder.resolve("example/embedding")).resolve("Topology.java");
         Process git = new ProcessBuilder("git", "show", "f10367e5:" + PROGRAM)
                 .redirectOutput(program.toFile())
                 .start();

@@ -79,6 +79,7 @@ class MigrateIT {
         }
         move.run("getent hosts " + move.host("shop-valkey"), move.clusterIp("store-primary"));
         assertThat(move.password("shop-valkey-auth", "default-password")).isEqualTo(password);
+        assertHasVolumes(scenario.handle("store"));
     }
 
     @Test
@@ -99,6 +100,29 @@ class MigrateIT {
                 "until kubectl logs deployment/storefront -n default --tail=1 | grep ^order; do sleep 1; done",
                 "order");
         scenario.handle("orders").awaitState("Active", LIMIT);
+        assertHasVolumes(scenario.handle("orders"));
+    }
+
+    /** If the cluster read the chart's Secret, it would stay Invalid. */
+    @Test
+    void theClusterKeepsItsPasswordIfTheReleaseIsUninstalled(Scenario scenario, @TempDir Path folder)
+            throws IOException, InterruptedException {
+        Migration move = new Migration(scenario, folder);
+        move.install(BITNAMI, NO_REPLICAS);
+        String password = move.password("shop-valkey", "valkey-password");
+        move.follow(KEEP, 1, 2, 3);
+
+        move.run("helm uninstall shop -n default", "uninstalled");
+
+        ValkeyClusterHandle cluster = scenario.handle("shop-valkey");
+        long generation = cluster.patch(Map.of("podLabels", Map.of("release", "none")));
+        Patience.until(LIMIT, "the change to be seen", () -> cluster.view().observedGeneration() == generation);
+        cluster.awaitState("Active", LIMIT);
+        assertThat(move.password("shop-valkey-app", "password")).isEqualTo(password);
+        try (OldClient client = OldClient.start(move.host(PRIMARY), password, HASTY)) {
+            client.awaitWrites();
+        }
+        assertHasVolumes(cluster);
     }
 
     @Test
@@ -224,6 +248,13 @@ class MigrateIT {
         assertThat(clients)
                 .allSatisfy(client ->
                         assertThat(client.longestPause()).as(client.key()).isLessThanOrEqualTo(PAUSE));
+    }
+
+    private static void assertHasVolumes(ValkeyClusterHandle cluster) {
+        assertThat(cluster.livePods())
+                .isNotEmpty()
+                .allSatisfy(pod -> assertThat(pod.getSpec().getVolumes())
+                        .anyMatch(volume -> volume.getPersistentVolumeClaim() != null));
     }
 
     private static void assertNothingLost(OldClient client, String server, String password) throws IOException {

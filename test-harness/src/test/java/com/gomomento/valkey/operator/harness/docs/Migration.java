@@ -146,7 +146,7 @@ final class Migration {
     private String here(String text) {
         String helm = Objects.requireNonNull(
                 System.getenv("VALKEY_OPERATOR_IT_HELM"), "./dev test it sets VALKEY_OPERATOR_IT_HELM");
-        return text.replaceAll("(?<=namespace: |NAMESPACE=|-n |\\.)default\\b", scenario.namespace())
+        return text.replaceAll("(?<=namespace: |NAMESPACE=|-n |\\.)default\\b(?!-)", scenario.namespace())
                 .replaceAll("configRef: .*", "configRef: " + config)
                 .replace("memory: 512Mi", "memory: 128Mi")
                 .replaceFirst("^helm ", helm + " ");

@@ -118,8 +118,8 @@ spec:
                   type: integer
                   format: int32
                   description: >-
-                    Number of replicas in each shard, in addition to its primary. From 0 to 499. Default: 0. Example: 1
-                  default: 0
+                    Number of replicas in each shard, in addition to its primary. From 0 to 499. Default: 1. Example: 2
+                  default: 1
                   minimum: 0
                   maximum: 499
                 resources:

@@ -1,0 +1,63 @@
+package com.gomomento.valkey.operator.harness.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.fabric8.kubernetes.api.model.Pod;
+import org.junit.jupiter.api.Test;
+import java.util.concurrent.Future;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutorService;
+import java.time.Duration;
+import java.io.IOException;
+
+/** The operator deletes the pod of a primary that hangs. If the server wakes up in its grace period, it answers writes that its successor lacks. */
+@ScenarioTest
+@LeavesOperatorAlone
+class BlockedPrimaryIT {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    /** A stopped process stands for one that is busy with a long transaction, because the test can choose when it goes on. */
+    @Test
+    void aWriteThatIsAnsweredInTheGracePeriodIsReported(Scenario scenario) throws Exception {
+        ValkeyClusterHandle cluster = scenario.formed("shop", 3, 1);
+        Pod blocked = cluster.member(0, true);
+        String name = blocked.getMetadata().getName();
+        String ip = blocked.getStatus().getPodIP();
+        try (RespConnection client = RespConnection.open(ip, Door.USUAL, LIMIT);
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            String key = ownKey(client);
+            scenario.faults().freeze(blocked);
+            Future<Reply> answer = threads.submit(() -> client.call("SET", key, "late"));
+            Patience.until(
+                    LIMIT,
+                    "the deletion of the pod",
+                    () -> cluster.pod(name).getMetadata().getDeletionTimestamp() != null);
+            Patience.pause(Duration.ofMillis(300));
+            scenario.faults().thaw(blocked);
+            assertThat(answer.get()).isEqualTo(new Reply.Text("OK"));
+        }
+
+        scenario.check(cluster).replaced(blocked, LIMIT);
+
+        assertThat(new Claims(scenario, cluster).condition("DataLost"))
+                .contains("shard 0 may have lost acknowledged writes");
+    }
+
+    @Test
+    void aPrimaryThatNeverWakesUpStaysQuiet(Scenario scenario) {
+        ValkeyClusterHandle cluster = scenario.formed("shop", 1, 1);
+        Pod blocked = cluster.member(0, true);
+
+        scenario.faults().freeze(blocked);
+        scenario.check(cluster).replaced(blocked, LIMIT);
+
+        assertThat(new Claims(scenario, cluster).condition("DataLost")).isEmpty();
+    }
+
+    private static String ownKey(RespConnection server) throws IOException {
+        for (int key = 0; ; key++) {
+            if (server.call("SET", "key:" + key, "early").equals(new Reply.Text("OK"))) {
+                return "key:" + key;
+            }
+        }
+    }
+}

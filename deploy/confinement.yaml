@@ -117,6 +117,7 @@ spec:
         || object.spec.?selector.?matchLabels[?'app.kubernetes.io/managed-by'].orValue('') == 'valkey-operator'
         || variables.updates && object.spec.?selector.orValue({}) == oldObject.spec.?selector.orValue({})
 
+    # The operator recognizes this rule by its name, and replaces a pod whose image a mutating webhook would change.
     - message: "pod-images: the operator may not change the images of an existing pod"
       reason: Forbidden
       expression: >-

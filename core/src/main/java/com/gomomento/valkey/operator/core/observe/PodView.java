@@ -306,6 +306,11 @@ public record PodView(
                         .isPresent();
     }
 
+    /** True if the pod is being deleted, and its server has exited by itself and was not killed. */
+    public boolean hasShutDown() {
+        return terminating() && exit.flatMap(Exit::exitCode).equals(Optional.of(0));
+    }
+
     /**
      * True if the server may be running: the pod has an address, and no known problem keeps it from starting. The
      * address alone is no proof, because a pod whose image can't be pulled has one too.

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.observe;
 
 import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.objects.ObjectView;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
 import com.gomomento.valkey.operator.core.volume.VolumeView;
@@ -31,6 +32,7 @@ public final class ViewDetails {
         boolean onlyOperator = false;
         Optional<Catalog.Secret> binding = Optional.empty();
         boolean ownsPassword = false;
+        List<NodeName> shutDown = List.of();
         List<String> sharedServices = List.of();
         List<String> takenServices = List.of();
 
@@ -44,6 +46,7 @@ public final class ViewDetails {
             copy.onlyOperator = onlyOperator;
             copy.binding = binding;
             copy.ownsPassword = ownsPassword;
+            copy.shutDown = shutDown;
             copy.sharedServices = sharedServices;
             copy.takenServices = takenServices;
             return copy;
@@ -59,6 +62,7 @@ public final class ViewDetails {
                     onlyOperator,
                     binding,
                     ownsPassword,
+                    shutDown,
                     sharedServices,
                     takenServices);
         }
@@ -148,6 +152,16 @@ public final class ViewDetails {
     /** Returns a copy with another value of {@link #ownsPassword}. */
     public ViewDetails withOwnsPassword(boolean other) {
         return with(copy -> copy.ownsPassword = other);
+    }
+
+    /** Returns the members whose pods were seen to {@linkplain PodView#hasShutDown shut down}. A pod shows that only for a moment before it is gone. */
+    public List<NodeName> shutDown() {
+        return values.shutDown;
+    }
+
+    /** Returns a copy with another value of {@link #shutDown}. */
+    public ViewDetails withShutDown(List<NodeName> other) {
+        return with(copy -> copy.shutDown = List.copyOf(other));
     }
 
     /** Returns the Services that would send the clients of other servers to new pods of this cluster. An adapter looks only before the first pod exists. */

@@ -178,6 +178,7 @@ public sealed interface KubernetesAction extends Action {
             annotations.put(Markers.DIRECTIVES, ServerConfig.directives(spec));
             annotations.put(Markers.ACCESS, aclFile.hex());
             annotations.put(Markers.AVOIDS, String.join(" ", avoids));
+            details.unwritable().ifPresent(images -> annotations.put(Markers.REPLACES_UNWRITABLE, images.hex()));
             if (details.volume().orElse(null) instanceof MemberVolume.Old old) {
                 annotations.put(Start.ANNOTATION, old.start().text());
             }

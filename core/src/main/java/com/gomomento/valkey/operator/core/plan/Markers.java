@@ -81,6 +81,9 @@ public final class Markers {
      */
     public static final String MOVE_TRIED = PREFIX + "move-tried";
 
+    /** Annotation: the pod replaces one that could not be written to. The value is {@link AdmissionRefusal#images} of that one. */
+    public static final String REPLACES_UNWRITABLE = PREFIX + "replaces-unwritable";
+
     /** Annotation: the pod, or the ValkeyCluster, was made by v0.6 and has been adopted. */
     public static final String ADOPTED = PREFIX + "adopted";
 

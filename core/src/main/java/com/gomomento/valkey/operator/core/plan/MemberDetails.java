@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import java.util.Objects;
 import java.util.Optional;
@@ -8,13 +9,16 @@ import java.util.Optional;
 public final class MemberDetails {
 
     /** The details of a member without a volume. */
-    public static final MemberDetails NONE = new MemberDetails(Optional.empty(), false);
+    public static final MemberDetails NONE = new MemberDetails(Optional.empty(), false, Optional.empty());
 
     private final Optional<MemberVolume> volume;
 
     private final boolean partialLoad;
 
-    private MemberDetails(Optional<MemberVolume> volume, boolean partialLoad) {
+    private final Optional<Fingerprint> unwritable;
+
+    private MemberDetails(Optional<MemberVolume> volume, boolean partialLoad, Optional<Fingerprint> unwritable) {
+        this.unwritable = unwritable;
         this.volume = volume;
         this.partialLoad = partialLoad;
     }
@@ -26,7 +30,7 @@ public final class MemberDetails {
 
     /** Returns a copy with another {@link #volume}. */
     public MemberDetails withVolume(Optional<MemberVolume> other) {
-        return new MemberDetails(other, partialLoad);
+        return new MemberDetails(other, partialLoad, unwritable);
     }
 
     /** True if its server may skip the commands of an old volume that fail, because the user has accepted that. */
@@ -36,21 +40,35 @@ public final class MemberDetails {
 
     /** Returns a copy whose server may skip the commands of an old volume that fail. */
     MemberDetails withPartialLoad() {
-        return new MemberDetails(volume, true);
+        return new MemberDetails(volume, true, unwritable);
+    }
+
+    /** Returns the value of {@link Markers#REPLACES_UNWRITABLE}, if the pod gets that annotation. */
+    Optional<Fingerprint> unwritable() {
+        return unwritable;
+    }
+
+    /** Returns a copy with another {@link #unwritable}. */
+    public MemberDetails withUnwritable(Optional<Fingerprint> other) {
+        return new MemberDetails(volume, partialLoad, other);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof MemberDetails that && volume.equals(that.volume) && partialLoad == that.partialLoad;
+        return other instanceof MemberDetails that
+                && volume.equals(that.volume)
+                && partialLoad == that.partialLoad
+                && unwritable.equals(that.unwritable);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(volume, partialLoad);
+        return Objects.hash(volume, partialLoad, unwritable);
     }
 
     @Override
     public String toString() {
-        return "MemberDetails[volume=" + volume + (partialLoad ? ", partialLoad" : "") + "]";
+        return "MemberDetails[volume=" + volume + (partialLoad ? ", partialLoad" : "")
+                + unwritable.map(images -> ", unwritable=" + images.hex()).orElse("") + "]";
     }
 }

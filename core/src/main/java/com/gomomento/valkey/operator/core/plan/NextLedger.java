@@ -8,10 +8,13 @@ import com.gomomento.valkey.operator.core.plan.backup.RestoreRequestRule;
 import com.gomomento.valkey.operator.core.plan.config.UnprovenSpec;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.OrphanedSlots;
+import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
 import com.gomomento.valkey.operator.core.plan.note.Downtime;
 import com.gomomento.valkey.operator.core.plan.note.Memories;
+import com.gomomento.valkey.operator.core.plan.pods.BlockedPrimaries;
 import com.gomomento.valkey.operator.core.plan.primaries.FailedHandovers;
 import com.gomomento.valkey.operator.core.plan.primaries.LostWritesRule;
+import com.gomomento.valkey.operator.core.plan.resources.UnwrittenSizes;
 import com.gomomento.valkey.operator.core.plan.rule.BrokenSidecars;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.EpochLead;
@@ -123,6 +126,8 @@ final class NextLedger {
                 .with(FailedHandovers.FAILURES, FailedHandovers.failures(situation))
                 .with(LostWritesRule.UNREPORTED, LostWritesRule.losses(situation))
                 .with(LostWritesRule.UNEXPLAINED, LostWritesRule.unexplained(situation))
+                .with(BlockedPrimaries.UNHEARD, BlockedPrimaries.unheard(situation))
+                .with(UnwritablePods.NOTES, UnwrittenSizes.next(situation, draft.actions()))
                 .with(ResizeTries.TRIES, ResizeTries.tries(situation, draft.actions()))
                 .with(ResizeTries.KUBELET_WAITS, ResizeTries.kubeletWaits(situation))
                 .with(SlowSyncs.SYNCS, SlowSyncs.syncs(situation))

@@ -119,6 +119,7 @@ public final class ClusterObserver {
                                     seen.heldByFinalizer()))
                     .withDetails(ViewDetails.NONE
                             .withClientObjects(Optional.of(mirror.clientObjects(declaration)))
+                            .withShutDown(mirror.shutDown.among(records.values()))
                             .withBinding(own(mirror.secrets, Names.binding(key), uid, SecretSeen::binding))
                             .withOwnsPassword(own(mirror.secrets, Names.generatedPassword(key), uid, Optional::of)
                                     .isPresent()));

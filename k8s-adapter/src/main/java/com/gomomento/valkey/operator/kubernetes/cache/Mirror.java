@@ -43,6 +43,7 @@ public final class Mirror {
     public static final String TARGET = "operator.kubernetes";
 
     public final Budgets memory;
+    public final ShutDownPods shutDown = new ShutDownPods();
     public final KindCache<MirrorEntries.ClusterSeen> clusters;
     public final KindCache<Decoded<NodeRecord>> nodes;
     final KindCache<Catalog.Entry<Catalog.Config>> configs;

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.objects;
 
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.Store;
@@ -102,8 +103,12 @@ public final class MoverPod {
 
         Map<String, String> notes = new TreeMap<>(owner.details().moverAnnotations());
         notes.keySet().removeAll(owner.podAnnotations().keySet());
-        notes.putAll(Map.of(
-                TASK, files.task(), TOKEN, task.token(), SOURCES, sources(task), CUT_OVER, "false", KEEP_NODE, "true"));
+        notes.putAll(Map.of(TASK, files.task(), TOKEN, task.token(), SOURCES, sources(task), KEEP_NODE, "true"));
+        // Admission may forbid a later write to this pod.
+        boolean cutOver = user == MoverUser.IMPORT
+                && owner.details().bootstrap().orElse(null) instanceof Bootstrap.Import asked
+                && asked.cutOver();
+        notes.put(CUT_OVER, Boolean.toString(cutOver));
         return around(spec, owner, Names.mover(owner.key(), user), user.purpose(), notes);
     }
 

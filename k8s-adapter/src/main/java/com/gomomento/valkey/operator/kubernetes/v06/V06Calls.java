@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.http.WatchFailure;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter;
+import com.gomomento.valkey.operator.kubernetes.write.PodPatches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +115,7 @@ record V06Calls(ApiServer api) {
         Map<String, Object> guarded = new TreeMap<>(metadata);
         guarded.put("resourceVersion", object.resourceVersion());
         Map<String, Object> change = OwnedWriter.withMetadata(rest, guarded);
-        return body(api.merge(kind.path(object.objectName()) + subresource + OwnedWriter.MANAGER, change));
+        return body(PodPatches.merge(api, kind, object.objectName(), subresource, change));
     }
 
     void delete(ResourceKind kind, KubeObject object) {

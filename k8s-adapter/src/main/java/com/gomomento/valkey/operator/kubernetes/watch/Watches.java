@@ -228,6 +228,9 @@ public final class Watches implements AutoCloseable {
 
     private <T> void changed(ResourceKind kind, KindCache.Change<T> change) {
         change.after().ifPresent(object -> logIfUnreadable(kind, object));
+        if (kind == ResourceKind.POD) {
+            change.after().or(change::before).ifPresent(mirror.shutDown::heard);
+        }
         if (kind == ResourceKind.MACHINE) {
             mirror.machinesChanged();
         }

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.plan.AdmissionRefusal;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.BackupPort;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
@@ -57,14 +58,19 @@ public final class BackupWriter implements BackupPort {
                         Names.mover(key, mover.user()),
                         mover.uid(),
                         force ? Map.of("gracePeriodSeconds", 0) : Map.of());
-            case BackupAction.CutOver(Mover mover, boolean asked) ->
-                writer.merge(
-                        ResourceKind.MOVER,
-                        Names.mover(key, mover.user()),
-                        "",
-                        Map.of("uid", mover.uid(), "annotations", Map.of(MoverPod.CUT_OVER, Boolean.toString(asked))),
-                        Map.of());
+            case BackupAction.CutOver(Mover mover, boolean asked) -> cutOver(key, mover, asked);
         };
+    }
+
+    /** A mover that can't be told is replaced. Its successor begins the import anew, and has the annotation from its start. */
+    private ActionResult cutOver(ClusterKey key, Mover mover, boolean asked) {
+        ObjectName name = Names.mover(key, mover.user());
+        Map<String, Object> metadata =
+                Map.of("uid", mover.uid(), "annotations", Map.of(MoverPod.CUT_OVER, Boolean.toString(asked)));
+        ActionResult result = writer.merge(ResourceKind.MOVER, name, "", metadata, Map.of());
+        return result instanceof ActionResult.Rejected(String reason) && AdmissionRefusal.is(reason)
+                ? writer.delete(ResourceKind.MOVER, name, mover.uid(), Map.of())
+                : result;
     }
 
     @Override

@@ -173,6 +173,11 @@ public final class KubernetesActions {
         if (writer.belongsToAnother(ResourceKind.POD, name, pod.uid(), owner)) {
             return OwnedWriter.foreign(ResourceKind.POD, name);
         }
+        if (version.isPresent() && pod.labels().isEmpty() && pod.annotations().isEmpty()) {
+            // Even an empty patch passes admission.
+            Answer answer = writer.fetch(ResourceKind.POD, name);
+            return answer.conclusive() ? new ActionResult.AlreadyDone() : answer.asResult();
+        }
         SortedMap<String, Object> metadata = guard(pod.uid());
         if (!pod.labels().isEmpty()) {
             metadata.put("labels", pod.labels());

@@ -121,7 +121,7 @@ public final class OwnedWriter {
             ResourceKind kind, ObjectName name, String subresource, Map<String, Object> metadata, Map<String, ?> rest) {
         Map<String, Object> body = withMetadata(rest, metadata);
         Optional<String> before = knownVersion(kind, name);
-        return written(kind, name, body, before, api.merge(kind.path(name) + subresource + MANAGER, body));
+        return written(kind, name, body, before, PodPatches.merge(api, kind, name, subresource, body));
     }
 
     /** Like {@link #merge}, but the result is {@code AlreadyDone} if the object is gone or has another version than {@code metadata}. */
@@ -129,7 +129,7 @@ public final class OwnedWriter {
             ResourceKind kind, ObjectName name, String subresource, Map<String, Object> metadata, Map<String, ?> rest) {
         Map<String, Object> body = withMetadata(rest, metadata);
         Optional<String> before = knownVersion(kind, name);
-        Answer answer = api.merge(kind.path(name) + subresource + MANAGER, body);
+        Answer answer = PodPatches.merge(api, kind, name, subresource, body);
         if (!answer.conflict() && !answer.notFound()) {
             return written(kind, name, body, before, answer);
         }
@@ -145,7 +145,7 @@ public final class OwnedWriter {
     ActionResult resize(ObjectName pod, String version, Map<String, ?> container) {
         Map<String, Object> metadata = Map.of("resourceVersion", version);
         Map<String, Object> body = Map.of("metadata", metadata, "spec", Map.of("containers", List.of(container)));
-        Answer answer = api.mergeByName(ResourceKind.POD.path(pod) + "/resize" + MANAGER, body);
+        Answer answer = PodPatches.resize(api, pod, body);
         if (answer.conflict()) {
             fetch(ResourceKind.POD, pod);
             return new ActionResult.AlreadyDone();

@@ -133,6 +133,10 @@ class StrayPodsTest {
         FakeApiServer.Script script = exchange -> {
             String path = exchange.getRequestURI().getPath();
             if (path.endsWith("/" + NAME.name())) {
+                if (String.valueOf(exchange.getRequestURI().getQuery()).contains("dryRun")) {
+                    json(exchange, 200, pod(8, true));
+                    return;
+                }
                 (exchange.getRequestMethod().equals("PATCH") ? patches : looks).incrementAndGet();
                 onePod.answer(exchange);
             } else if (!path.equals(ResourceKind.POD.path())

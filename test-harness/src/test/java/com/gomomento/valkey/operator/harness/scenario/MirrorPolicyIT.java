@@ -1,14 +1,15 @@
 package com.gomomento.valkey.operator.harness.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.fabric8.kubernetes.api.model.Pod;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.Set;
-import java.util.Map;
-import java.time.Duration;
-import java.nio.file.Path;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * An admission policy that renames images arrives while clusters run. Any write to an older pod would now change its image, and the kubelet
@@ -119,9 +120,7 @@ class MirrorPolicyIT {
     @Test
     void aServerThatRestartsOnItsVolumeIsNotCalledEmpty(Scenario scenario) throws IOException {
         Standalone jobs = Standalone.create(
-                scenario,
-                Door.USUAL,
-                Backups.spec(scenario.plainConfig(), 1, 0, Map.of("storage", Claims.STORAGE)));
+                scenario, Door.USUAL, Backups.spec(scenario.plainConfig(), 1, 0, Map.of("storage", Claims.STORAGE)));
         jobs.settled();
         jobs.store("kept");
         Pod pod = jobs.primary();
@@ -144,17 +143,20 @@ class MirrorPolicyIT {
     /** Returns the file of the policy, once that is in force. */
     private static String impose(String operations, Pod pod, Scenario scenario, Path folder) throws IOException {
         String policy = Manifests.apply("mirror", POLICY.replace("OPERATIONS", operations), scenario, folder);
-        Patience.until(LIMIT, "the policy to be in force", () -> scenario.bench()
-                .kubectl()
-                .run(
-                        "label",
-                        "-n",
-                        scenario.namespace(),
-                        "pod/" + pod.getMetadata().getName(),
-                        "tried=yes",
-                        "--dry-run=server",
-                        "-o=jsonpath={.spec.containers[0].image}")
-                .startsWith(MIRRORED));
+        Patience.until(
+                LIMIT,
+                "the policy to be in force",
+                () -> scenario.bench()
+                        .kubectl()
+                        .run(
+                                "label",
+                                "-n",
+                                scenario.namespace(),
+                                "pod/" + pod.getMetadata().getName(),
+                                "tried=yes",
+                                "--dry-run=server",
+                                "-o=jsonpath={.spec.containers[0].image}")
+                        .startsWith(MIRRORED));
         return policy;
     }
 

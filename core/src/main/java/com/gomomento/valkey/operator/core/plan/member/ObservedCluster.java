@@ -85,7 +85,7 @@ public record ObservedCluster(
             Ledger ledger,
             Memories memories,
             Instant now) {
-        SortedMap<NodeName, Member> members = Members.of(observation);
+        SortedMap<NodeName, Member> members = Members.of(UnwritablePods.withNotes(observation, memories));
         List<Member> live = members.values().stream().filter(Member::live).toList();
         List<Reachable> answers =
                 live.stream().map(member -> member.answer().orElseThrow()).toList();

@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.RestartedServer;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.rule.SmallerSide;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
@@ -106,30 +107,10 @@ public final class LostShardRule implements Rule.Repair {
             draft.wakeWhenNoticed();
             return;
         }
-        String last = dead.map(member -> " with pod " + member.name()).orElse("");
-        String sentence = "every copy of " + place(id, dead) + " was lost" + last
-                + (situation.spec().isStandalone()
-                        ? ": all data is gone" + Filling.ifEmpty("; the cluster comes back empty", situation)
-                        : ": the data of " + slots.size() + " slots is gone"
-                                + Filling.ifEmpty(", and they come back empty", situation));
-        draft.because(Reason.Kind.UNSERVED, sentence);
-        draft.losses().giveUp(slots);
-        String ofMemory = situation.deaths().memoryKills().causeAt(dead.map(Member::name));
-        String ofPod = dead.flatMap(Member::pod)
-                .flatMap(PodView::exit)
-                .map(exit -> " (its container ended as " + exit.reason() + ")")
-                .orElse("");
-        draft.losses().noteData(sentence + (ofMemory.isEmpty() ? ofPod : ofMemory));
-        draft.tellOnce(
-                id.value(),
-                "lost",
-                Journal.Level.WARN,
-                "operator.controller.failover",
-                "every copy of a shard was lost, its slots come back empty",
-                "slots",
-                slots.size(),
-                "node",
-                dead.map(member -> member.name().value()).orElse(id.value()));
+        // ClaimRule gives the slots to such a server, and reports that.
+        if (RestartedServer.find(situation).isEmpty()) {
+            tellLoss(id, slots, dead, situation, draft);
+        }
         List<Member> empty = situation.live().stream()
                 .filter(member -> member.follows().filter(id::equals).isPresent())
                 .toList();
@@ -155,5 +136,32 @@ public final class LostShardRule implements Rule.Repair {
                 draft.wakeWhenNoticed();
             }
         }
+    }
+
+    private static void tellLoss(NodeId id, SlotSet slots, Optional<Member> dead, Situation situation, Draft draft) {
+        String last = dead.map(member -> " with pod " + member.name()).orElse("");
+        String sentence = "every copy of " + place(id, dead) + " was lost" + last
+                + (situation.spec().isStandalone()
+                        ? ": all data is gone" + Filling.ifEmpty("; the cluster comes back empty", situation)
+                        : ": the data of " + slots.size() + " slots is gone"
+                                + Filling.ifEmpty(", and they come back empty", situation));
+        draft.because(Reason.Kind.UNSERVED, sentence);
+        draft.losses().giveUp(slots);
+        String ofMemory = situation.deaths().memoryKills().causeAt(dead.map(Member::name));
+        String ofPod = dead.flatMap(Member::pod)
+                .flatMap(PodView::exit)
+                .map(exit -> " (its container ended as " + exit.reason() + ")")
+                .orElse("");
+        draft.losses().noteData(sentence + (ofMemory.isEmpty() ? ofPod : ofMemory));
+        draft.tellOnce(
+                id.value(),
+                "lost",
+                Journal.Level.WARN,
+                "operator.controller.failover",
+                "every copy of a shard was lost, its slots come back empty",
+                "slots",
+                slots.size(),
+                "node",
+                dead.map(member -> member.name().value()).orElse(id.value()));
     }
 }

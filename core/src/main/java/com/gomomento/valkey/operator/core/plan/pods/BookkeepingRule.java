@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.PodAnnotations;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.MemberLifecycle;
@@ -70,7 +71,20 @@ public final class BookkeepingRule implements Rule.Repair {
             }
             if (!member.lost()) {
                 member.pod().ifPresent(there -> mark(member, there, common, madeWith, situation, draft));
+                member.pod().ifPresent(there -> catchUpIfUnwritable(member, there, situation, draft));
             }
+        }
+    }
+
+    /** Tries again to write what an unwritable pod lacks, because the policy may end. Reports the pod if no replacement helps. */
+    private static void catchUpIfUnwritable(Member member, PodView pod, Situation situation, Draft draft) {
+        mark(pod, new TreeMap<>(), UnwritablePods.lacking(pod.name(), situation.cluster()), draft);
+        if (!situation.formed() || !situation.inputs().unwritable().contains(member.name())) {
+            UnwritablePods.refusal(pod.name(), situation.ledger())
+                    .ifPresent(
+                            why -> draft.advise(
+                                    why
+                                            + "; its labels and annotations stay as they are until your admission policy leaves existing pods alone"));
         }
     }
 

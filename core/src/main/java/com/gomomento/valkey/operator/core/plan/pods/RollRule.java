@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.pods;
 import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
 import com.gomomento.valkey.operator.core.plan.rule.BrokenSidecars;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -28,7 +29,8 @@ import java.util.Optional;
  * <p>Action: create its successor beside it, one at a time, replicas first. Other rules do the rest.
  *
  * <p>Evidence: the shard is in order, apart from what a replacement mends. Nothing else is being replaced, no slots move, the
- * cluster has a quorum, the data fits, no new sidecar keeps exiting, and no backup waits or runs.
+ * cluster has a quorum, the data fits, no new sidecar keeps exiting, and no backup waits or runs. One of the {@link UnwritablePods} counts as
+ * out of date.
  *
  * <p>Guard: the name derives from the old member, so deciding twice creates one.
  *
@@ -187,12 +189,15 @@ public final class RollRule implements Rule.Change {
     private static boolean outdated(Member member, Situation situation) {
         return (!situation.inputs().hasCurrentTemplate(member) && !InPlaceResize.applies(member, situation))
                 || situation.inputs().directives().needsPod(member)
-                || situation.inputs().mustLeave(member);
+                || situation.inputs().mustLeave(member)
+                || situation.inputs().unwritable().contains(member.name());
     }
 
     private static void replace(Shard shard, Member old, Situation situation, Draft draft) {
-        String why = InPlaceResize.refusal(old, situation)
-                .map(words -> ", which can't be resized (" + words + ")")
+        String why = UnwritablePods.refusal(old.name(), situation.ledger())
+                .map(words -> ", because " + words)
+                .or(() ->
+                        InPlaceResize.refusal(old, situation).map(words -> ", which can't be resized (" + words + ")"))
                 .orElse("");
         draft.because(Reason.Kind.PROGRESS, "creating a replacement for pod " + old.name() + why);
         draft.act(NewMembers.seat(shard, old.ordinal(), Optional.of(old.name()), situation, new HashSet<>()));

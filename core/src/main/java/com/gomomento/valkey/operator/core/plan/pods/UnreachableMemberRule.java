@@ -22,7 +22,8 @@ import java.util.Optional;
  * <p>Action: delete its pod, so that a new member replaces it.
  *
  * <p>Evidence: the server has been silent for 5 s. Most primaries hold it failed, or no node has met it. No view gives it slots,
- * and another member serves its shard. A pod that never started or answered gets longer.
+ * and another member serves its shard. A pod that never started or answered gets longer. {@link BlockedPrimaries} reports what a
+ * former primary may answer before it ends.
  *
  * <p>Guard: the pod's UID.
  *
@@ -51,6 +52,7 @@ public final class UnreachableMemberRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
+        BlockedPrimaries.tell(situation, draft);
         for (Member member : situation.members().values()) {
             if (member.vitality() == Member.Vitality.STARTING) {
                 giveUpUnclaimed(member, situation, draft);

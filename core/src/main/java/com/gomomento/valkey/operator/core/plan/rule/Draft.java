@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.rule;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.Action;
+import com.gomomento.valkey.operator.core.plan.AdmissionRefusal;
 import com.gomomento.valkey.operator.core.plan.Explanation;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Ledger;
@@ -93,7 +94,10 @@ public final class Draft {
         }
         Ledger.Refusal refusal = ledger.refusals().get(action.key());
         if (refusal != null) {
-            because(Reason.Kind.REFUSED, "could not " + action.key() + ": " + refusal.reason());
+            // RollRule replaces an unwritable pod, or else BookkeepingRule reports it.
+            if (!AdmissionRefusal.is(refusal.reason())) {
+                because(Reason.Kind.REFUSED, "could not " + action.key() + ": " + refusal.reason());
+            }
             if (refusal.holdsAt(now)) {
                 waitUntil("the next try to " + action.key() + " is due at " + refusal.retryAt());
                 wakeBy(refusal.retryAt());
@@ -110,7 +114,7 @@ public final class Draft {
     /** Like {@link #act}, for an action that the cluster can do without. A refusal does not keep it from being Active. */
     public void actIfAllowed(Action action) {
         Ledger.Refusal refusal = ledger.refusals().get(action.key());
-        if (refusal != null && refusal.definite()) {
+        if (refusal != null && refusal.definite() && !AdmissionRefusal.is(refusal.reason())) {
             advise("could not " + action.key() + ": " + refusal.reason());
         }
         actQuietly(action);

@@ -2,9 +2,12 @@ package com.gomomento.valkey.operator.core.plan.rule;
 
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.plan.AdmissionRefusal;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
+import com.gomomento.valkey.operator.core.plan.MemberDetails;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
 import com.gomomento.valkey.operator.core.plan.server.PodInputs;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -83,7 +86,10 @@ public final class NewMembers {
                         .filter(old -> old.live() && !old.outlivesPod())
                         .flatMap(Member::pod)
                         .map(inputs::traps)
-                        .orElse(List.of()));
+                        .orElse(List.of()),
+                MemberDetails.NONE.withUnwritable(
+                        replaces.flatMap(old -> UnwritablePods.refusal(old, situation.ledger()))
+                                .map(AdmissionRefusal::images)));
         return situation
                 .spec()
                 .storage()

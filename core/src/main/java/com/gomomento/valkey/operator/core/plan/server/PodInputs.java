@@ -1,5 +1,9 @@
 package com.gomomento.valkey.operator.core.plan.server;
 
+import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import java.util.stream.Collectors;
+import java.util.Set;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
@@ -39,6 +43,7 @@ import java.util.SortedMap;
  * @param volumes which pods have the volume that the spec asks for
  * @param serviceAccount the ServiceAccount that pods are to have
  * @param ids the user and the groups that pods are to have, if the spec names them
+ * @param unwritable the members whose pods take no write, and need a successor for that
  */
 public record PodInputs(
         ClusterSpec spec,
@@ -54,7 +59,7 @@ public record PodInputs(
         Optional<Instant> restartAt,
         VolumeFit volumes,
         Optional<String> serviceAccount,
-        Optional<PodIds> ids) {
+        Optional<PodIds> ids, Set<NodeName> unwritable) {
 
     /** Compares the spec with the existing pods and servers. */
     public static PodInputs of(
@@ -84,7 +89,8 @@ public record PodInputs(
                 declaration.restartAt().filter(cluster.now()::isAfter),
                 new VolumeFit(declaration.details().storage(), cluster),
                 declaration.details().conventions().usable().serviceAccount(),
-                declaration.details().podIds().filter(PodIds::isUsable));
+                declaration.details().podIds().filter(PodIds::isUsable),
+ cluster.members().values().stream().filter(member -> UnwritablePods.needsSuccessor(member, cluster.ledger())).map(Member::name).collect(Collectors.toUnmodifiableSet()));
     }
 
     /** True if a member has the image, resources and placement of the spec. A member without a pod will have them. */

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
 import java.util.Optional;
 
@@ -29,7 +30,9 @@ public final class InPlaceResize {
             return Optional.empty();
         }
         PodView pod = member.pod().get();
-        return refusal(pod, situation)
+        // The last step of a resize notes the new size on the pod.
+        return UnwritablePods.refusal(pod.name(), situation.ledger())
+                .or(() -> refusal(pod, situation))
                 .or(() -> keepsMemory(member, pod, situation))
                 .or(() -> hasMore(pod, situation));
     }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.server.PodInputs;
 import java.util.Comparator;
@@ -35,6 +36,7 @@ public record Seat(int ordinal, List<Member> standing, List<Member> lost) {
                 .thenComparing(member -> !inputs.directives().reached(member))
                 .thenComparing(inputs::mustLeave)
                 .thenComparing(member -> inputs.volumes().isTooSmall(member))
+                .thenComparing(member -> isReplacedAsUnwritable(member, members, inputs))
                 .thenComparing(member -> isMovedAway(member, members))
                 .thenComparing(member -> !member.ownsSlots())
                 .thenComparing(member -> !member.live())
@@ -78,6 +80,15 @@ public record Seat(int ordinal, List<Member> standing, List<Member> lost) {
                         && other.record().replaces().equals(Optional.of(member.name())))
                 .anyMatch(successor ->
                         member.machine().filter(successor.avoids()::contains).isPresent());
+    }
+
+    /** True if a member has a successor because its pod takes no write. The successor's annotation tells that to an operator that has not tried yet. */
+    private static boolean isReplacedAsUnwritable(Member member, List<Member> seat, PodInputs inputs) {
+        return seat.stream()
+                .filter(other -> !other.lost() && other.record().replaces().equals(Optional.of(member.name())))
+                .anyMatch(successor -> inputs.unwritable().contains(member.name())
+                        || (!successor.blocked()
+                                && successor.pod().filter(pod -> pod.annotations().containsKey(Markers.REPLACES_UNWRITABLE)).isPresent()));
     }
 
     /** Returns the member that stays. */

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.RestartedServer;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.rule.SmallerSide;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
@@ -95,6 +96,15 @@ public final class ClaimRule implements Rule.Repair {
             return;
         }
         if (SmallerSide.mustWait(situation, draft)) {
+            return;
+        }
+        Optional<Member> restarted = RestartedServer.find(situation);
+        if (restarted.isPresent()) {
+            RestartedServer.tell(restarted.get(), situation, draft);
+            // An empty server must not get the slots in its place.
+            ConfigEpoch term = new ConfigEpoch(situation.cluster().highestEpoch() + 1);
+            draft.act(new ValkeyAction.ClaimSlots(
+                    restarted.get().name(), restarted.get().liveId(), free, term));
             return;
         }
         // Clients can write before a cluster is Active. But a restore or an import begins anew, and no client has

@@ -24,9 +24,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Collectors;
 
 /** Runs the actions of one plan, batch by batch. {@link FinalCheck} may drop those that may have become harmful. */
 public final class Execution {
@@ -59,7 +61,29 @@ public final class Execution {
     /** Runs the plan. The age of its commands counts from {@code plannedAt}. */
     public Results run(Plan plan, Instant plannedAt) {
         List<List<ValkeyAction>> commands = new ArrayList<>();
+        List<List<Action>> afterwards = new ArrayList<>();
+        boolean failsOver = plan.actions().stream().anyMatch(ValkeyAction.Failover.class::isInstance);
         for (List<Action> batch : plan.batches()) {
+            // A mark on a pod passes admission twice, and no failover waits for that.
+            Map<Boolean, List<Action>> waits =
+                    batch.stream().collect(Collectors.partitioningBy(action -> failsOver && marksPod(action)));
+            afterwards.add(waits.getOrDefault(true, List.of()));
+            run(waits.getOrDefault(false, List.of()), commands);
+        }
+        send(commands, plannedAt);
+        afterwards.forEach(marks -> run(marks, commands));
+        return new Results(results);
+    }
+
+    private static boolean marksPod(Action action) {
+        return action instanceof KubernetesAction.MarkPod
+                || (action instanceof ObjectAction.Mark mark
+                        && mark.object().kind().isPod());
+    }
+
+    /** Runs a batch of writes, or adds a batch of commands to {@code commands}. */
+    private void run(List<Action> batch, List<List<ValkeyAction>> commands) {
+        if (!batch.isEmpty()) {
             switch (batch.getFirst()) {
                 case KubernetesAction.DeletePod _ -> delete(as(KubernetesAction.DeletePod.class, batch));
                 case KubernetesAction _ -> write(as(KubernetesAction.class, batch));
@@ -76,8 +100,6 @@ public final class Execution {
                 case ValkeyAction _ -> commands.add(as(ValkeyAction.class, batch));
             }
         }
-        send(commands, plannedAt);
-        return new Results(results);
     }
 
     /** Returns the actions that have no result yet, and no empty batch. */

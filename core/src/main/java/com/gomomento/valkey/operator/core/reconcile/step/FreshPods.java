@@ -39,7 +39,7 @@ record FreshPods(KubernetesPort kubernetes, ClusterDeclaration cluster) {
                         .isPresent();
     }
 
-    /** A patch that sets nothing has no effect. If a pod has another version by now, it is refused, and the adapter reads the pod again. */
+    /** A mark that sets nothing writes nothing, and makes the adapter read the pod again. */
     private ActionResult refresh(PodView pod) {
         var nothing = new KubernetesAction.MarkPod(pod.name(), pod.uid(), new TreeMap<>(), new TreeMap<>());
         return kubernetes.markIfUnchanged(cluster, nothing, pod.version());

@@ -11,7 +11,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
  * S14: an operator writes only the status of ValkeyClusters and objects that a ValkeyCluster owns. It may take or delete those that an
  * earlier cluster of the same name has left. It creates no other objects, except
  * ValkeyBackups, which {@link Retention} guards, and claims, which {@link VolumesKept} guards. A generated password may lack an owner,
- * as claims do, and only its owner is ever changed.
+ * as claims do, and only its owner is ever changed. No write changes the image of a pod, whatever admission does to it.
  */
 public final class Ownership extends Invariant {
 
@@ -22,6 +22,11 @@ public final class Ownership extends Invariant {
 
     @Override
     public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
+        if (before.key().kind() == Kind.POD && verb == WriteListener.Verb.UPDATE) {
+            check(
+                    !truth().api().admission().hasChangedImage(after),
+                    "an operator's write has changed the image of " + after.key());
+        }
         if (before.key().kind() == Kind.CLAIM) {
             // A claim may outlive its cluster, so its labels say whose it is.
             check(

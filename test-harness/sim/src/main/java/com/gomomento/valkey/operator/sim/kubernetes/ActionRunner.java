@@ -200,6 +200,9 @@ final class ActionRunner {
         if (writer.belongsToAnother(owner, key, pod.uid())) {
             return OwnedWriter.foreign(key);
         }
+        if (version.isPresent() && pod.labels().isEmpty() && pod.annotations().isEmpty()) {
+            return writer.reread(key);
+        }
         UnaryOperator<Content> mark = content -> {
             Content.Pod there = (Content.Pod) content;
             SortedMap<String, String> labels = new TreeMap<>(there.labels());

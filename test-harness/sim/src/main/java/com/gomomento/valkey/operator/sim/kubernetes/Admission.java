@@ -3,10 +3,14 @@ package com.gomomento.valkey.operator.sim.kubernetes;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
-/** Those who set the limits of pods beside the operator: LimitRanges, mutating webhooks and vertical autoscalers. */
+/** Those who set the limits and the images of pods beside the operator: LimitRanges, mutating webhooks and vertical autoscalers. */
 public final class Admission {
 
     private final ApiServer api;
@@ -19,6 +23,17 @@ public final class Admission {
 
     private BiFunction<ObjectKey, Limits, Limits> ofNewPods = (_, asked) -> asked;
     private BiFunction<ObjectKey, Limits, Limits> ofResizes = (_, asked) -> asked;
+
+    /** The image that the container of each pod really has, by UID. {@link Content.Pod#image} is the one that was asked for. */
+    private final Map<String, String> images = new TreeMap<>();
+
+    private final Set<String> renamed = new TreeSet<>();
+
+    private UnaryOperator<String> imageOfNewPod = image -> image;
+    private UnaryOperator<String> imageAfterWrite = image -> image;
+
+    /** What the kubelet does when the image of a pod has changed. */
+    Consumer<Stored> imageChanged = _ -> {};
 
     Admission(ApiServer api) {
         this.api = api;
@@ -34,6 +49,43 @@ public final class Admission {
         ofResizes = rule;
     }
 
+    /** From now on, the first rule renames the image of each new pod, and the second that of each pod to which an operator writes. */
+    public void mutateImages(UnaryOperator<String> atCreation, UnaryOperator<String> atWrite) {
+        imageOfNewPod = atCreation;
+        imageAfterWrite = atWrite;
+    }
+
+    /** From now on, all images are sent through a mirror. An image that comes from there already stays. */
+    public void mirrorImages() {
+        UnaryOperator<String> rule = image -> image.startsWith("mirror/") ? image : "mirror/" + image;
+        mutateImages(rule, rule);
+    }
+
+    /** Returns the image that the container of a pod really has. */
+    public String image(Stored pod) {
+        return images.getOrDefault(pod.uid(), pod.pod().image());
+    }
+
+    /** True if a write has changed the image of this pod after its creation. */
+    public boolean hasChangedImage(Stored pod) {
+        return renamed.contains(pod.uid());
+    }
+
+    /** Returns the image that a pod would have after a write, as a dry run shows it. */
+    String imageAfterWrite(Stored pod) {
+        return imageAfterWrite.apply(image(pod));
+    }
+
+    /** Somebody has written to the metadata of a pod. */
+    public void admitWrite(Stored pod) {
+        String admitted = imageAfterWrite(pod);
+        if (!admitted.equals(image(pod))) {
+            images.put(pod.uid(), admitted);
+            renamed.add(pod.uid());
+            imageChanged.accept(pod);
+        }
+    }
+
     /** Resizes a running pod, as a vertical autoscaler does, if this Kubernetes can. */
     public void resize(Stored pod, Limits limits) {
         if (api.resizeTo(pod.key(), pod.version(), limits) instanceof Reply.Found) {
@@ -47,6 +99,9 @@ public final class Admission {
     }
 
     Content admit(ObjectKey key, String uid, Content content) {
+        if (content instanceof Content.Pod pod) {
+            images.put(uid, imageOfNewPod.apply(pod.image()));
+        }
         return content instanceof Content.Pod pod
                 ? pod.resized(note(uid, pod.limits(), ofNewPods.apply(key, pod.limits())))
                 : content;

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
+import com.gomomento.valkey.operator.core.plan.AdmissionRefusal;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.Life;
 import com.gomomento.valkey.operator.sim.Timeline;
@@ -94,14 +95,35 @@ final class ApiClient {
     }
 
     Reply resize(ObjectKey key, long version, Limits limits) {
-        return write(key, () -> api.resize(key, version, limits));
+        // This subresource drops all that admission changes in other fields.
+        return writeUntried(key, () -> api.resize(key, version, limits));
     }
 
     Reply writeClaim(ObjectKey key, Function<Claims, Reply> what) {
         return write(key, () -> weather.refusesClaims() ? DENIED : what.apply(api.claims));
     }
 
+    /** Sends a write to a pod as a dry run first, as the real adapter does. Here, no time passes between the two. */
     Reply write(ObjectKey key, Supplier<Reply> what) {
+        return writeUntried(
+                key, () -> key.kind() == Kind.POD ? dryRun(key).orElseGet(() -> admitted(what.get())) : what.get());
+    }
+
+    private Optional<Reply> dryRun(ObjectKey key) {
+        Admission admission = api.admission();
+        return api.get(key)
+                .filter(pod -> !admission.imageAfterWrite(pod).equals(admission.image(pod)))
+                .map(pod -> new Reply.Invalid(AdmissionRefusal.of(key.name(), List.of(admission.image(pod)))));
+    }
+
+    private Reply admitted(Reply reply) {
+        if (reply instanceof Reply.Found(Stored pod)) {
+            api.admission().admitWrite(pod);
+        }
+        return reply;
+    }
+
+    private Reply writeUntried(ObjectKey key, Supplier<Reply> what) {
         return call(true, () -> {
             Optional<Stored> before = api.get(key);
             Reply reply = what.get();

@@ -31,8 +31,10 @@ public interface Containers {
         return "";
     }
 
-    /** Sends SIGTERM to the server at this address. {@link #stop} follows at once. */
-    default void terminate(String ip) {}
+    /** Sends SIGTERM to the server at this address. {@link #stop} follows at once. Returns false if the server hangs, and must be killed. */
+    default boolean terminate(String ip) {
+        return true;
+    }
 
     /** Ends the process at this address for good. Its data is lost. */
     void stop(String ip);

@@ -1,9 +1,12 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.observe.PodView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -25,6 +28,9 @@ final class KindMirror {
 
     /** UIDs of deleted objects. The value is true if the API server itself told this operator of the deletion. */
     private final Map<String, Boolean> gone = new TreeMap<>();
+
+    /** UIDs of the pods whose servers were seen to exit by themselves after their deletion. */
+    private final Set<String> shutDown = new TreeSet<>();
 
     private final Consumer<Stored> changed;
 
@@ -51,6 +57,10 @@ final class KindMirror {
     boolean isUnknown(ObjectKey key, String uid) {
         return !gone.containsKey(uid)
                 && get(key).filter(object -> object.uid().equals(uid)).isEmpty();
+    }
+
+    boolean hasShutDown(String podUid) {
+        return shutDown.contains(podUid);
     }
 
     /** The watch reported a change. */
@@ -101,6 +111,11 @@ final class KindMirror {
     }
 
     private void put(Stored object, boolean pending, boolean tell) {
+        if (object.terminating()
+                && object.content() instanceof Content.Pod pod
+                && pod.state().exit().flatMap(PodView.Exit::exitCode).equals(Optional.of(0))) {
+            shutDown.add(object.uid());
+        }
         Slot before = slots.put(object.key(), new Slot(object, pending));
         all = Optional.empty();
         if (tell && (before == null || !before.object().looksLike(object))) {

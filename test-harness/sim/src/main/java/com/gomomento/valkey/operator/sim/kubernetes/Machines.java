@@ -61,6 +61,7 @@ public final class Machines {
             addMachine();
         }
         api.listen(this::heard);
+        api.admission().imageChanged = starter::restart;
         api.reachesKubelet = up::contains;
         api.logs = uid -> container(uid).map(container -> containers.log(container.ip()));
     }
@@ -391,13 +392,12 @@ public final class Machines {
         if (machine.filter(up::contains).isEmpty()) {
             return;
         }
-        container(pod.uid()).ifPresent(container -> {
-            containers.terminate(container.ip());
-            stop(container);
-        });
-        setState(
-                pod,
-                state -> state.finished() ? state : state.ended(new PodView.Exit("Completed", Optional.of(0), "")));
+        Optional<Container> container = container(pod.uid());
+        boolean killed =
+                container.filter(its -> !containers.terminate(its.ip())).isPresent();
+        container.ifPresent(this::stop);
+        PodView.Exit exit = new PodView.Exit(killed ? "Error" : "Completed", Optional.of(killed ? 137 : 0), "");
+        setState(pod, state -> state.finished() ? state : state.ended(exit));
         timeline.after(dice.between(5, 50), () -> still(pod).ifPresent(now -> api.delete(now.key(), 0)));
     }
 

@@ -74,16 +74,21 @@ final class OwnedWriter {
     /** Returns the result of a write that named a version. An object that has another one is read again. */
     ActionResult afterConditional(ObjectKey key, Reply reply) {
         if (reply instanceof Reply.Conflict || reply instanceof Reply.NotFound) {
-            Optional<Stored> known = mirror.get(key);
-            Reply now = fetch(key);
-            if (now instanceof Reply.NotFound) {
-                known.ifPresent(gone -> mirror.of(key.kind()).knownGone(key, gone.uid()));
-            }
-            return now instanceof Reply.Found || now instanceof Reply.NotFound
-                    ? new ActionResult.AlreadyDone()
-                    : result(now);
+            return reread(key);
         }
         return written(key, () -> reply);
+    }
+
+    /** Reads an object into the mirror, or removes it there if it is gone. */
+    ActionResult reread(ObjectKey key) {
+        Optional<Stored> known = mirror.get(key);
+        Reply now = fetch(key);
+        if (now instanceof Reply.NotFound) {
+            known.ifPresent(gone -> mirror.of(key.kind()).knownGone(key, gone.uid()));
+        }
+        return now instanceof Reply.Found || now instanceof Reply.NotFound
+                ? new ActionResult.AlreadyDone()
+                : result(now);
     }
 
     /** Resizes a running pod only if nobody has changed it since it was read. */

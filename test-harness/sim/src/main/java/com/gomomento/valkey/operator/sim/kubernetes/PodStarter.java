@@ -124,6 +124,20 @@ final class PodStarter {
         });
     }
 
+    /** Restarts a container whose image has changed, as a kubelet does whatever the {@code restartPolicy} is. The pod keeps its address. */
+    void restart(Stored pod) {
+        timeline.after(
+                RETRY_MILLIS,
+                () -> machines.container(pod.uid())
+                        .filter(machines::hears)
+                        .ifPresent(container -> mounted(pod).ifPresent(file -> {
+                            containers.stop(container.ip());
+                            if (containers.start(container.ip(), pod, file).isPresent()) {
+                                machines.killContainer(container, "Error", 1);
+                            }
+                        })));
+    }
+
     /**
      * Returns the {@code valkey.conf} that the pod mounts. Returns empty while the ConfigMap or the Secret is missing.
      */

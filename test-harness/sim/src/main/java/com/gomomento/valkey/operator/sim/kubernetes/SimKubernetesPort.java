@@ -262,6 +262,13 @@ public final class SimKubernetesPort implements KubernetesPort {
         }
         view = view.withDetails(passwords
                 .addTo(view.details(), declaration)
+                .withShutDown(records.values().stream()
+                        .filter(record -> record.status()
+                                .podUid()
+                                .filter(mirror.of(Kind.POD)::hasShutDown)
+                                .isPresent())
+                        .map(NodeRecord::name)
+                        .toList())
                 .withTakenServices(takenServices(cluster))
                 .withSharedServices(sharedServices(cluster, view)));
         return new Present(

@@ -28,8 +28,9 @@ record ServerContainers(World world) implements Containers {
     }
 
     @Override
-    public void terminate(String ip) {
+    public boolean terminate(String ip) {
         world.network().at(ip).ifPresent(Server::terminate);
+        return world.network().at(ip).filter(Server::isFrozen).isEmpty();
     }
 
     @Override

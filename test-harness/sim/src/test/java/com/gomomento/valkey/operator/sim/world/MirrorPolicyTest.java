@@ -1,0 +1,119 @@
+package com.gomomento.valkey.operator.sim.world;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.sim.kubernetes.Admission;
+import com.gomomento.valkey.operator.sim.kubernetes.Kind;
+import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import java.time.Duration;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A policy that renames images arrives while a cluster runs. Without these tests, a label could restart the only copy, or pods could be replaced without end. */
+class MirrorPolicyTest {
+    private static final String STANDALONE = "mode: Standalone, replicasPerShard: 1";
+    private static final String VOLUMES = STANDALONE + ", storage: {size: 4Gi}";
+    private static final String SHARDED = "shards: 3, replicasPerShard: 1";
+
+    private final SimulatedKubernetes kubernetes = new SimulatedKubernetes();
+    private final Admission admission = kubernetes.world().api().admission();
+
+    private void apply(String spec) {
+        kubernetes.apply(
+                "{apiVersion: valkey.gomomento.com/v1alpha1, kind: ValkeyCluster, metadata: {name: shop}, spec: {"
+                        + spec + "}}");
+        kubernetes.awaitState("shop", ClusterState.ACTIVE);
+    }
+
+    private Stored primary() {
+        String name = kubernetes.primary("shop", 0);
+        return kubernetes.world().api().list(Kind.POD).stream()
+                .filter(pod -> pod.key().name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns how many servers start for a failover and in the minutes after it. */
+    private int failOver() {
+        int before = kubernetes.world().roster().all().size();
+        kubernetes.killPrimary("shop", 0);
+        kubernetes.awaitState("shop", ClusterState.ACTIVE);
+        kubernetes.pass(Duration.ofSeconds(100));
+        assertThat(kubernetes.status("shop").state()).isEqualTo(ClusterState.ACTIVE);
+        assertThat(kubernetes.status("shop").loss()).isEmpty();
+        assertThat(kubernetes.lostWrites("shop")).isZero();
+        return kubernetes.world().roster().all().size() - before;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {STANDALONE, VOLUMES, SHARDED})
+    void theNewPrimaryIsReplacedOnce(String spec) {
+        apply(spec);
+        admission.mirrorImages();
+
+        assertThat(failOver()).isEqualTo(2);
+
+        assertThat(admission.image(primary())).startsWith("mirror/");
+        assertThat(primary().pod().labels()).containsEntry(Markers.ROLE, "primary");
+    }
+
+    @Test
+    void aClusterThatWasCreatedUnderThePolicyReplacesOnlyTheLostPod() {
+        admission.mirrorImages();
+        apply(STANDALONE);
+
+        assertThat(failOver()).isEqualTo(1);
+    }
+
+    @Test
+    void aSecondPolicyReplacesThePodsOfTheFirst() {
+        apply("mode: Standalone, replicasPerShard: 0");
+        admission.mirrorImages();
+        apply("mode: Standalone, replicasPerShard: 0, podAnnotations: {team: one}");
+        UnaryOperator<String> other = image -> "other/" + image.replaceFirst("^(mirror|other)/", "");
+        admission.mutateImages(other, other);
+
+        apply("mode: Standalone, replicasPerShard: 0, podAnnotations: {team: two}");
+
+        assertThat(admission.image(primary())).startsWith("other/");
+        assertThat(kubernetes.world().roster().all()).hasSize(3);
+        assertThat(kubernetes.lostWrites("shop")).isZero();
+    }
+
+    @Test
+    void aPolicyThatChangesEveryPodWithEachWriteIsReportedAndTheUpdateEnds() {
+        apply(STANDALONE);
+        admission.mutateImages(image -> "mirror/" + image, image -> "mirror/" + image);
+
+        assertThat(failOver()).isEqualTo(3);
+
+        assertThat(kubernetes
+                        .status("shop")
+                        .condition("NeedsAttention")
+                        .orElseThrow()
+                        .message())
+                .contains("admission would change the spec of pod " + kubernetes.primary("shop", 0));
+    }
+
+    @Test
+    void aServerThatSomebodyElseRestartsOnItsVolumeIsNotCalledEmpty() {
+        apply("mode: Standalone, replicasPerShard: 0, storage: {size: 4Gi, fsync: Always}");
+        Stored pod = primary();
+        kubernetes.world().invariants().faultAhead();
+        kubernetes.world().truth().faults().strike();
+        admission.mirrorImages();
+
+        admission.admitWrite(pod);
+        kubernetes.awaitState("shop", ClusterState.ACTIVE);
+
+        assertThat(kubernetes.world().roster().all())
+                .hasSize(2)
+                .allMatch(server -> server.podUid().equals(pod.uid()));
+        assertThat(kubernetes.status("shop").loss()).isEmpty();
+        assertThat(kubernetes.lostWrites("shop")).isZero();
+    }
+}

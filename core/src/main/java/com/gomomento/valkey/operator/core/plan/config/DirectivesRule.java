@@ -91,8 +91,8 @@ public final class DirectivesRule implements Rule.Change {
                 tellRefusal(member, no.get(), config, draft);
             } else if (endangersMigration(member, change)) {
                 draft.waitUntil("the slots of " + member.name() + " have moved");
-            } else if (member.live() && (spoken || !asked)) {
-                asked = true;
+            } else if (member.live() && (spoken || !asked || !config.canNote(member))) {
+                asked |= config.canNote(member);
                 set(member, change, config, draft);
             }
         }

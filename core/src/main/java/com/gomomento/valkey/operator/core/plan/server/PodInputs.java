@@ -1,12 +1,9 @@
 package com.gomomento.valkey.operator.core.plan.server;
 
-import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
-import com.gomomento.valkey.operator.core.model.NodeName;
-import java.util.stream.Collectors;
-import java.util.Set;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ShardId;
@@ -19,12 +16,15 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
+import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 
 /**
  * What new pods are made from, and which pods and servers have it already.
@@ -59,19 +59,16 @@ public record PodInputs(
         Optional<Instant> restartAt,
         VolumeFit volumes,
         Optional<String> serviceAccount,
-        Optional<PodIds> ids, Set<NodeName> unwritable) {
+        Optional<PodIds> ids,
+        Set<NodeName> unwritable) {
 
     /** Compares the spec with the existing pods and servers. */
     public static PodInputs of(
             ClusterSpec spec, Optional<AclFile> accessFile, ObservedCluster cluster, ClusterDeclaration declaration) {
         SortedMap<ShardId, ServerSpec> downgrades = Downgrade.keptServers(spec, cluster, declaration);
         Templates templates = new Templates(spec, cluster.formed(), downgrades, cluster.kubernetes());
-        RunningDirectives directives = new RunningDirectives(
-                spec,
-                cluster.formed(),
-                cluster.members().values(),
-                templates,
-                cluster.ledger().directives());
+        RunningDirectives directives =
+                new RunningDirectives(spec, cluster.formed(), cluster.members().values(), templates, cluster.ledger());
         String directivesForNew = Directives.of(directives.forNew()).text();
         return new PodInputs(
                 spec,
@@ -90,7 +87,10 @@ public record PodInputs(
                 new VolumeFit(declaration.details().storage(), cluster),
                 declaration.details().conventions().usable().serviceAccount(),
                 declaration.details().podIds().filter(PodIds::isUsable),
- cluster.members().values().stream().filter(member -> UnwritablePods.needsSuccessor(member, cluster.ledger())).map(Member::name).collect(Collectors.toUnmodifiableSet()));
+                cluster.members().values().stream()
+                        .filter(member -> UnwritablePods.needsSuccessor(member, cluster.ledger()))
+                        .map(Member::name)
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
     /** True if a member has the image, resources and placement of the spec. A member without a pod will have them. */

@@ -8,10 +8,12 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import java.util.Collection;
 import java.util.Comparator;
@@ -40,6 +42,7 @@ public final class RunningDirectives {
     private final Directives target;
     private final Resources resources;
     private final SortedMap<NodeName, DirectivesAnswer> answers;
+    private final Ledger ledger;
     /** By name, for each member that has a pod. */
     private final Map<NodeName, Running> running = new HashMap<>();
 
@@ -58,25 +61,23 @@ public final class RunningDirectives {
      * @param formed whether members may hold data. Before that, they are simply made anew from the spec.
      * @param members all members
      * @param templates tells whether everything but the directives of a member's pod is current
-     * @param answers what servers said to new directives, from the ledger
+     * @param ledger has what servers said to new directives, and which pods take no write
      */
     RunningDirectives(
-            ClusterSpec spec,
-            boolean formed,
-            Collection<Member> members,
-            Templates templates,
-            SortedMap<NodeName, DirectivesAnswer> answers) {
+            ClusterSpec spec, boolean formed, Collection<Member> members, Templates templates, Ledger ledger) {
         this.target = read(ServerConfig.directives(spec));
         this.resources = spec.server().resources();
-        this.answers = answers;
+        this.answers = ledger.directives();
+        this.ledger = ledger;
         Map<String, Running> byText = new HashMap<>();
         members.forEach(member -> member.pod().ifPresent(_ -> running.put(member.name(), running(member, byText))));
         List<Member> askable = members.stream()
                 .filter(member -> !member.lost() && member.pod().isPresent() && templates.isCurrent(member))
                 .toList();
         this.accepted = askable.stream().anyMatch(this::reached);
+        List<Member> writable = askable.stream().filter(this::canNote).toList();
         boolean settled =
-                !formed || accepted || askable.isEmpty() || askable.stream().anyMatch(this::needsPod);
+                !formed || accepted || writable.isEmpty() || writable.stream().anyMatch(this::needsPod);
         this.forNew = settled ? target.values() : earlier(askable);
     }
 
@@ -230,10 +231,16 @@ public final class RunningDirectives {
     public boolean needsPod(Member member) {
         return !reached(member)
                 && of(member).directives().isPresent()
-                && change(member)
-                        .filter(change -> answered(change, DirectivesAnswer.Verdict.AT_START_ONLY)
-                                .isEmpty())
-                        .isEmpty();
+                && (!canNote(member)
+                        || change(member)
+                                .filter(change -> answered(change, DirectivesAnswer.Verdict.AT_START_ONLY)
+                                        .isEmpty())
+                                .isEmpty());
+    }
+
+    /** False if a member's pod takes no write. Its server then gets no new directives, because the pod must note them first. */
+    public boolean canNote(Member member) {
+        return UnwritablePods.refusal(member.name(), ledger).isEmpty();
     }
 
     /**

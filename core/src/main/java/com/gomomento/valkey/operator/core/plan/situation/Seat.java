@@ -88,7 +88,10 @@ public record Seat(int ordinal, List<Member> standing, List<Member> lost) {
                 .filter(other -> !other.lost() && other.record().replaces().equals(Optional.of(member.name())))
                 .anyMatch(successor -> inputs.unwritable().contains(member.name())
                         || (!successor.blocked()
-                                && successor.pod().filter(pod -> pod.annotations().containsKey(Markers.REPLACES_UNWRITABLE)).isPresent()));
+                                && successor
+                                        .pod()
+                                        .filter(pod -> pod.annotations().containsKey(Markers.REPLACES_UNWRITABLE))
+                                        .isPresent()));
     }
 
     /** Returns the member that stays. */

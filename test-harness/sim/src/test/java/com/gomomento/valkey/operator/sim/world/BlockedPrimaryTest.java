@@ -2,9 +2,9 @@ package com.gomomento.valkey.operator.sim.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.sim.kubernetes.ReadinessProbes;
 import com.gomomento.valkey.operator.sim.valkey.Ports;
-import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -69,6 +69,38 @@ class MirrorPolicyTest {
         assertThat(failOver()).isEqualTo(1);
     }
 
+    /** No old pod can try the directive, so the successors must start with it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNewDirectiveArrivesWithNewPods(boolean changesNewPodsAgain) {
+        apply(STANDALONE);
+        admission.mirrorImages();
+        if (changesNewPodsAgain) {
+            admission.mutateImages(image -> image, image -> "mirror/" + image);
+        }
+
+        apply(STANDALONE + ", valkey: {maxmemory-policy: allkeys-lfu}");
+
+        assertThat(primary().pod().annotations().get(Markers.DIRECTIVES)).contains("allkeys-lfu");
+        assertThat(kubernetes.world().roster().all()).hasSizeBetween(4, 6);
+        assertThat(kubernetes.lostWrites("shop")).isZero();
+    }
+
+    /** The primary can't note that it borrows memory. Without that memory it would never get a replica, or a successor. */
+    @Test
+    void aFullPrimaryStillGetsTheMemoryForAFullSync() {
+        World world = new World(
+                Scenarios.read(
+                        "seed=1 heal=70000 full=2097152000,15000,1000,evicts,COMPLETE cluster=cache replicas=1 KILL_PRIMARY@40000/1"),
+                false);
+        world.timeline().after(30_000, world.api().admission()::mirrorImages);
+
+        assertThat(Course.run(world).violation()).isEmpty();
+        assertThat(world.api().list(Kind.POD))
+                .hasSize(2)
+                .allMatch(pod -> world.api().admission().image(pod).startsWith("mirror/"));
+    }
+
     @Test
     void aSecondPolicyReplacesThePodsOfTheFirst() {
         apply("mode: Standalone, replicasPerShard: 0");

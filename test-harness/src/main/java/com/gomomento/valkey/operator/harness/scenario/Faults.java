@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,14 @@ public final class Faults {
     /** Ends {@link #freeze}. */
     public void thaw(Pod pod) {
         signal(Signal.CONT, pod);
+    }
+
+    /** Ends {@link #freeze} as soon as the kubelet has sent its SIGTERM. */
+    public void thawWhenTerminated(Pod pod, Duration limit) {
+        List<Long> pids = processes.of(pod);
+        Patience.until(limit, "the kubelet's SIGTERM", () -> pids.stream().anyMatch(HostProcesses::hasPendingSigterm));
+        history.note("CONT to pod " + pod.getMetadata().getName());
+        HostProcesses.signal(Signal.CONT, pids);
     }
 
     /** Drops packets between this pod and others until the cut is closed. */

@@ -105,6 +105,18 @@ public final class HostProcesses {
         run(command);
     }
 
+    /** Whether a SIGTERM waits for a frozen process. */
+    static boolean hasPendingSigterm(long pid) {
+        long sigterm = 1L << 14;
+        try {
+            return Files.readAllLines(Path.of("/proc", Long.toString(pid), "status")).stream()
+                    .filter(line -> line.startsWith("ShdPnd:"))
+                    .anyMatch(line -> (Long.parseUnsignedLong(line.substring(7).strip(), 16) & sigterm) != 0);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Whether a process is still there. */
     static boolean lives(long pid) {
         return Files.exists(Path.of("/proc", Long.toString(pid)));

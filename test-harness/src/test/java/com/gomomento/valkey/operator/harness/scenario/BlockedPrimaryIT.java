@@ -16,24 +16,24 @@ import org.junit.jupiter.api.Test;
 class BlockedPrimaryIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
-    /** A stopped process stands for one that is busy with a long transaction, because the test can choose when it goes on. */
+    private static final String SLOW_WRITE = """
+            local done = redis.call('TIME')[1] + 3
+            while tonumber(redis.call('TIME')[1]) < done do end
+            return redis.call('SET', KEYS[1], 'late')""";
+
+    /** The server is frozen in the middle of a slow write, so that the test can choose when that ends. */
     @Test
     void aWriteThatIsAnsweredInTheGracePeriodIsReported(Scenario scenario) throws Exception {
         ValkeyClusterHandle cluster = scenario.formed("shop", 3, 1);
         Pod blocked = cluster.member(0, true);
-        String name = blocked.getMetadata().getName();
         String ip = blocked.getStatus().getPodIP();
         try (RespConnection client = RespConnection.open(ip, Door.USUAL, LIMIT);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             String key = ownKey(client);
+            Future<Reply> answer = threads.submit(() -> client.call("EVAL", SLOW_WRITE, "1", key));
+            Patience.pause(Duration.ofMillis(500));
             scenario.faults().freeze(blocked);
-            Future<Reply> answer = threads.submit(() -> client.call("SET", key, "late"));
-            Patience.until(
-                    LIMIT,
-                    "the deletion of the pod",
-                    () -> cluster.pod(name).getMetadata().getDeletionTimestamp() != null);
-            Patience.pause(Duration.ofMillis(300));
-            scenario.faults().thaw(blocked);
+            scenario.faults().thawWhenTerminated(blocked, LIMIT);
             assertThat(answer.get()).isEqualTo(new Reply.Text("OK"));
         }
 

@@ -144,16 +144,16 @@ class MirrorPolicyIT {
     private static String impose(String operations, Pod pod, Scenario scenario, Path folder) throws IOException {
         String policy = Manifests.apply("mirror", POLICY.replace("OPERATIONS", operations), scenario, folder);
         Patience.until(
-                LIMIT,
+                Duration.ofSeconds(30),
                 "the policy to be in force",
                 () -> scenario.bench()
                         .kubectl()
                         .run(
-                                "label",
+                                "patch",
                                 "-n",
                                 scenario.namespace(),
                                 "pod/" + pod.getMetadata().getName(),
-                                "tried=yes",
+                                "-p={\"metadata\": {\"labels\": {\"tried\": \"yes\"}}}",
                                 "--dry-run=server",
                                 "-o=jsonpath={.spec.containers[0].image}")
                         .startsWith(MIRRORED));

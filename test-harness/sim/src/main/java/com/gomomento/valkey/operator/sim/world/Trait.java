@@ -35,10 +35,12 @@ public enum Trait {
     /** Clusters have a password and overrides, which change. They take the default ValkeyConfig, and an old chart has their names at first. */
     ONE_OBJECT,
     /** A primary holds its changes back after some full syncs, and its replicas stall just before it is killed. */
-    REPLICAS_LAG;
+    REPLICAS_LAG,
+    /** A policy that sends images through a mirror arrives while the clusters run. It is no fault. */
+    MIRROR_POLICY;
 
     /** The traits that every kind of world takes from its seed. */
-    static final Set<Trait> OF_SEED = Set.of(LEASE, CLOCKS_DRIFT, ONE_OBJECT, REPLICAS_LAG);
+    static final Set<Trait> OF_SEED = Set.of(LEASE, CLOCKS_DRIFT, ONE_OBJECT, REPLICAS_LAG, MIRROR_POLICY);
 
     /** Returns the traits of a scenario that names none. The ranges keep each seed the world that it was when a trait was added. */
     static Set<Trait> of(long seed) {
@@ -75,6 +77,9 @@ public enum Trait {
         }
         if (seed >= 10_100_000 && seed % 4 != 0) {
             traits.add(REPLICAS_LAG);
+        }
+        if (seed >= 10_200_000 && seed % 17 < 4) {
+            traits.add(MIRROR_POLICY);
         }
         return traits;
     }

@@ -257,6 +257,9 @@ final class World {
         }
         backups.ifPresent(present -> present.users().begin());
         owners.begin();
+        if (scenario.has(Trait.MIRROR_POLICY)) {
+            timeline.after(new Dice(scenario.seed()).between(5_000, 20_000), api.admission()::mirrorImages);
+        }
         scenario.clusters().forEach(this::ask);
         start();
     }

@@ -42,8 +42,7 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #appendOnlyFile}. */
     public LoadDetails withAppendOnlyFile(Optional<AppendOnlyFile> other) {
-        return new LoadDetails(
-                other, modules, snapshotFailed, pingOverdueSeconds, history, hearsReplica);
+        return new LoadDetails(other, modules, snapshotFailed, pingOverdueSeconds, history, hearsReplica);
     }
 
     /** Returns its modules; empty if it was not asked for them. */
@@ -53,8 +52,7 @@ public final class LoadDetails {
 
     /** Returns a copy with other {@link #modules}. */
     public LoadDetails withModules(Optional<LoadedModules> other) {
-        return new LoadDetails(
-                appendOnlyFile, other, snapshotFailed, pingOverdueSeconds, history, hearsReplica);
+        return new LoadDetails(appendOnlyFile, other, snapshotFailed, pingOverdueSeconds, history, hearsReplica);
     }
 
     /** Returns true if its last snapshot to disk has failed. */
@@ -64,8 +62,7 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #snapshotFailed}. */
     public LoadDetails withSnapshotFailed(boolean failed) {
-        return new LoadDetails(
-                appendOnlyFile, modules, failed, pingOverdueSeconds, history, hearsReplica);
+        return new LoadDetails(appendOnlyFile, modules, failed, pingOverdueSeconds, history, hearsReplica);
     }
 
     /**
@@ -88,8 +85,7 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #history}. */
     public LoadDetails withHistory(Optional<ReplicationHistory> other) {
-        return new LoadDetails(
-                appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, other, hearsReplica);
+        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, other, hearsReplica);
     }
 
     /** True if a replica that is in sync has acknowledged the server's changes within the last 3 s. A replica does that each second. */
@@ -99,8 +95,7 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #hearsReplica}. */
     public LoadDetails withHearsReplica(boolean hears) {
-        return new LoadDetails(
-                appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, history, hears);
+        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, history, hears);
     }
 
     @Override
@@ -116,8 +111,7 @@ public final class LoadDetails {
 
     @Override
     public int hashCode() {
-        return Objects.hash(
-                appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, history, hearsReplica);
+        return Objects.hash(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, history, hearsReplica);
     }
 
     @Override

@@ -17,6 +17,11 @@ public enum Finding {
     /** The annotation of a claim that has the name of its finding. */
     public static final String ANNOTATION = "valkey.gomomento.com/finding";
 
+    /** True if a volume is known to have no write that the cluster lacks. */
+    public static boolean rulesOutLoss(Volume volume) {
+        return of(volume).filter(found -> found != INCONCLUSIVE).isPresent();
+    }
+
     /** Returns the finding that is noted on a volume. */
     public static Optional<Finding> of(Volume volume) {
         String noted = VolumeNotes.text(volume, ANNOTATION);

@@ -14,8 +14,7 @@ public record UnusedVolume(String name, ShardId shard, Writes lostWrites, Option
 
     /** Returns the line for a volume with these notes. */
     public static UnusedVolume of(Volume volume, boolean skipped, Optional<Instant> expiresAt) {
-        Writes lost =
-                Finding.of(volume).orElse(Finding.INCONCLUSIVE) == Finding.INCONCLUSIVE ? Writes.UNKNOWN : Writes.NONE;
+        Writes lost = Finding.rulesOutLoss(volume) ? Writes.NONE : Writes.UNKNOWN;
         return new UnusedVolume(volume.name(), volume.shard(), skipped ? Writes.LIKELY : lost, expiresAt);
     }
 

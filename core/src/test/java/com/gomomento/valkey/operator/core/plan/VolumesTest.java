@@ -116,7 +116,7 @@ class VolumesTest {
         world.change(world.volume(successor), volume -> {
             volume.name = "lost";
             volume.notes.put(VolumeNotes.MEMBER, "gone");
- volume.notes.put(Finding.ANNOTATION, Finding.RETIRED.name());
+            volume.notes.put(Finding.ANNOTATION, Finding.RETIRED.name());
         });
         successor.joined = false;
         successor.appendOnlyFile = Optional.of(VolumeScene.REWRITING);

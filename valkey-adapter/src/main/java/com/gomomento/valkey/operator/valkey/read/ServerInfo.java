@@ -58,8 +58,7 @@ record ServerInfo(InfoText fields, Optional<LoadedModules> modules) {
                 load.details()
                         .withModules(modules)
                         .withHearsReplica(hearsReplica())
-                        .withPingOverdueSeconds(pingOverdueSeconds(directives))
-                        );
+                        .withPingOverdueSeconds(pingOverdueSeconds(directives)));
     }
 
     boolean hearsReplica() {

@@ -145,8 +145,9 @@ final class Findings {
         Optional<SyncPoint.Received> received = SyncPoint.of(volume).flatMap(SyncPoint::received);
         if (!read.led() && read.nodes().isPresent() && (planned || hasCopiedSuccessor(read, received))) {
             // As a replica, it may have got writes that a later primary lacks.
- return Optional.of(planned && LastServer.isSuccessorPrimary(volume, situation) ? Finding.RETIRED : Finding.REPLICA);
- }
+            return Optional.of(
+                    planned && LastServer.isSuccessorPrimary(volume, situation) ? Finding.RETIRED : Finding.REPLICA);
+        }
         if (received.isEmpty() || files.growth().isEmpty()) {
             boolean drained =
                     read.led() && read.slots().isEmpty() && received.isEmpty() && !LastServer.wasOutOfSight(volume);
@@ -192,7 +193,8 @@ final class Findings {
                         && SyncPoint.of(volume)
                                 .filter(point -> point.received().isEmpty())
                                 .isPresent();
-                Finding.of(volume).or(() -> ofFiles(other, situation))
+                Finding.of(volume)
+                        .or(() -> ofFiles(other, situation))
                         .or(() -> handedOver ? Optional.of(Finding.INCONCLUSIVE) : Optional.empty())
                         .map(found -> found == Finding.RETIRED && !other.isBlank() ? Finding.REPLICA : found)
                         .ifPresent(found -> draft.volumes().note(volume, Finding.ANNOTATION, found.name()));

@@ -88,8 +88,7 @@ final class LastServer {
             // Only the mover can have written to it since, and the mover begins anew with the next primary.
             notes.put(Finding.ANNOTATION, Finding.COMPARED.name());
         }
-        if (!VolumeNotes.has(volume, LEAVES)
-                && member.filter(last -> isBeingDeleted(last, situation)).isPresent()) {
+        if (!VolumeNotes.has(volume, LEAVES) && isBeingDeleted(volume, situation)) {
             notes.put(LEAVES, ORDERED);
         }
         // A silent primary may be taking writes behind a network partition. So may a silent replica, if most primaries
@@ -136,9 +135,10 @@ final class LastServer {
                 });
     }
 
-    /** True if a pod that was well is ending in order. The operator does not ask its server meanwhile. */
-    static boolean isBeingDeleted(Member member, Situation situation) {
-        return member.pod()
+    /** True if a volume's pod was well, and is ending in order. The operator does not ask its server meanwhile. */
+    static boolean isBeingDeleted(Volume volume, Situation situation) {
+        return member(volume, situation)
+                .flatMap(Member::pod)
                 .filter(pod -> pod.deadline().filter(situation.now()::isBefore).isPresent())
                 .filter(pod -> pod.finished()
                         ? pod.exit().flatMap(PodView.Exit::exitCode).equals(Optional.of(0))
@@ -218,22 +218,21 @@ final class LastServer {
 
     private static boolean hasOnlyFollowed(Volume volume, Member owner, Situation situation) {
         return !mayHaveLed(volume, situation)
-                && position(volume, situation).map(Position::epoch).equals(owner.self().map(self -> self.epoch().value()));
+                && position(volume, situation)
+                        .map(Position::epoch)
+                        .equals(owner.self().map(self -> self.epoch().value()));
     }
 
     /** True if the shard's primary is the replica that has taken over from a volume's server. */
     static boolean isSuccessorPrimary(Volume volume, Situation situation) {
         return SyncPoint.of(volume)
-                .flatMap(point -> VolumeNotesRule.owner(volume, situation).flatMap(owner -> branch(owner, point.stream())))
+                .flatMap(point ->
+                        VolumeNotesRule.owner(volume, situation).flatMap(owner -> branch(owner, point.stream())))
                 .isPresent();
     }
 
     static boolean hasEndedAsPlanned(Volume volume, Situation situation) {
-        return (VolumeNotes.has(volume, LEAVES)
-                        || member(volume, situation)
-                                .filter(last -> isBeingDeleted(last, situation))
-                                .isPresent())
-                && !wasOutOfSight(volume);
+        return (VolumeNotes.has(volume, LEAVES) || isBeingDeleted(volume, situation)) && !wasOutOfSight(volume);
     }
 
     static boolean wasOutOfSight(Volume volume) {

@@ -4,7 +4,6 @@ import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.Volumes;
-import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.volume.Position;
@@ -61,10 +60,9 @@ record Outage(
     /** A shard with a live copy has an outage only of its displaced volumes. */
     private static Optional<Outage> ofShard(
             ShardId id, List<Volume> volumes, SkippedVolumes skipped, Situation situation) {
-        Optional<Shard> shard = Optional.ofNullable(situation.shards().get(id));
-        List<Member> members = shard.map(Shard::members).orElse(List.of());
-        if (shard.filter(known -> LiveCopies.exist(known, volumes, skipped, situation))
-                .isEmpty()) {
+        List<Member> members = situation.shard(id).members();
+        if (!situation.shards().containsKey(id)
+                || !LiveCopies.exist(situation.shard(id), volumes, skipped, situation)) {
             return Optional.of(of(members, volumes, skipped, situation));
         }
         // A replica that a network partition has kept ignorant can be elected with only some of the slots of its dead

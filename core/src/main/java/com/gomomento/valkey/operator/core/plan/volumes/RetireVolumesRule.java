@@ -88,7 +88,7 @@ public final class RetireVolumesRule implements Rule.Repair {
             } else if (hasNoLoss(volume, situation, draft) && !isLastResort(volume, unused, situation, draft)) {
                 unneeded.add(volume);
                 end = retire(volume, situation, draft);
-                if (Finding.of(volume).orElse(Finding.INCONCLUSIVE) == Finding.INCONCLUSIVE) {
+                if (!Finding.rulesOutLoss(volume)) {
                     blocking.addFirst(volume);
                 }
             } else if (Findings.isOutOfReach(volume, situation)) {
@@ -197,9 +197,8 @@ public final class RetireVolumesRule implements Rule.Repair {
         UnusedTime time = UnusedTime.of(volume)
                 .map(noted -> noted.next(situation.now(), keep))
                 .orElseGet(() -> UnusedTime.begin(situation.now()));
-        if (finding == Finding.RETIRED
-                
-                || !time.end(keep).isAfter(situation.now())) {
+        if (finding == Finding.RETIRED || !time.end(keep).isAfter(situation.now())) {
+
             delete(volume, situation, draft);
             return Optional.empty();
         }

@@ -54,7 +54,7 @@ public final class RoomForClaims {
     /** Returns those that go now, among the volumes that the cluster can do without. */
     static List<Volume> surplus(List<Volume> unneeded, Situation situation, Draft draft) {
         List<Volume> spare = unneeded.stream()
-                .filter(volume -> isSpare(volume)
+                .filter(volume -> Finding.rulesOutLoss(volume)
                         && situation.cluster().volumes().user(volume).isEmpty())
                 .sorted(Comparator.comparing(
                                 (Volume volume) -> Finding.of(volume).orElseThrow())
@@ -71,10 +71,6 @@ public final class RoomForClaims {
                 .stream()
                 .flatMap(ofShard -> ofShard.stream().limit(Math.max(0, ofShard.size() - MOST_SPARE)))
                 .toList();
-    }
-
-    private static boolean isSpare(Volume volume) {
-        return Finding.of(volume).filter(found -> found != Finding.INCONCLUSIVE).isPresent();
     }
 
     /** Names the command that gives up one of the volumes that only a person may delete now, if a new pod needs its room. */

@@ -10,7 +10,6 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
-import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.situation.UnwrittenVolumes;
@@ -119,9 +118,7 @@ public final class VolumeNotesRule implements Rule.Repair {
     /** True if the volume's server may have outlived its pod, and may still become the primary. */
     private static boolean mayBePromoted(Volume volume, Situation situation) {
         // Somebody may have deleted its primary's pod, too, and the watch has not shown that yet.
-        if (LastServer.member(volume, situation)
-                .filter(last -> !last.ended() && LastServer.isBeingDeleted(last, situation))
-                .isPresent()) {
+        if (situation.cluster().volumes().user(volume).isPresent() && LastServer.isBeingDeleted(volume, situation)) {
             return true;
         }
         // Either most primaries are out of sight and may vote for it, or its own primary is about to end.
@@ -202,6 +199,6 @@ public final class VolumeNotesRule implements Rule.Repair {
 
     /** Returns the live primary of a volume's shard. */
     static Optional<Member> owner(Volume volume, Situation situation) {
-        return Optional.ofNullable(situation.shards().get(volume.shard())).flatMap(Shard::owner);
+        return situation.shard(volume.shard()).owner();
     }
 }

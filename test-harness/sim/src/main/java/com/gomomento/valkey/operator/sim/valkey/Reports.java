@@ -63,7 +63,6 @@ final class Reports {
                         .withModules(Optional.of(server.modules()))
                         .withHistory(Optional.of(server.replication().report()))
                         .withHearsReplica(server.acknowledgements().hearsReplica())
-                        
                         .withPingOverdueSeconds(
                                 knowsPingPeriod && server.replication().up() ? overdueSeconds() : 0));
     }

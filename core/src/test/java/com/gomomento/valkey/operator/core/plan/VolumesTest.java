@@ -6,6 +6,7 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
@@ -105,6 +106,17 @@ class VolumesTest {
         world.storage = Optional.of(Storage.of("1Gi").withClassName("fast"));
 
         assertThat(world.step().status().condition("NeedsAttention")).isEmpty();
+    }
+
+    /** If its primary crashed now, it would lack the writes of up to a second. */
+    @Test
+    void aNewReplicaIsInSyncOnlyOnceNewWritesReachIt() {
+        replica.joined = false;
+        replica.history = Optional.of(new ReplicationHistory("stream", "", 0, false, true, 0));
+        assertThat(world.step().status().message()).contains(replica.name + " is not in sync");
+
+        replica.history = Optional.of(new ReplicationHistory("stream", "", 0, false, false, 0));
+        assertThat(world.step().status().message()).isEmpty();
     }
 
     @Test

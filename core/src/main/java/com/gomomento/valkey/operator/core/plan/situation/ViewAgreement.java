@@ -90,7 +90,7 @@ public final class ViewAgreement {
         if (RejoinDelay.SHORT.isOf(teller)) {
             return Optional.of(teller.name() + " does not have its usual cluster-node-timeout yet");
         }
-        if (answer.role() == Role.REPLICA && !teller.inSync()) {
+        if (answer.role() == Role.REPLICA && (!teller.inSync() || awaitsStream(teller))) {
             return Optional.of("replica " + teller.name() + " is not in sync with its primary yet");
         }
         if (answer.role() == Role.REPLICA && teller.awaitsDisk()) {

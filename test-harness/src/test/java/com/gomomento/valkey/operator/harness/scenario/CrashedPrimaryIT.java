@@ -40,6 +40,8 @@ class CrashedPrimaryIT {
                 client.call("SET", "large" + i % 10, "x".repeat(10_000));
             }
             assertThat(client.call("SET", "entry", "never replicated")).isEqualTo(new Reply.Text("OK"));
+            // While an fsync runs, the server answers writes that are not in its file yet.
+            client.call("WAITAOF", "1", "0", "0");
         }
         scenario.faults().kill(old);
         scenario.faults().thaw(replica);

@@ -313,6 +313,14 @@ class NewestVolumeTest {
     }
 
     @Test
+    void aSkippedReplicaMayHaveSyncedWhatAPowerCutHasTakenFromThePrimary() {
+        world.kill(List.of(primary, replica));
+        world.skip(replica);
+
+        assertThat(world.step().status().loss().orElseThrow()).contains("may lack the last second of a skipped volume");
+    }
+
+    @Test
     void anOutdatedVolumeOfNoLaterPrimaryIsNoLoss() {
         world.kill(List.of(primary, replica));
         world.reread(replica, files -> {

@@ -69,11 +69,10 @@ final class Findings {
             return true;
         }
         // A pod that can't start takes room in a quota, which the replacement of a lost pod may need.
-        Optional<String> trouble = VolumeReaders.trouble(reader.get(), situation)
-                .or(() -> reader.get()
-                        .trouble()
-                        .filter(_ -> due.stream().anyMatch(situation::blocked))
-                        .map(words -> "cannot start: " + words));
+        Optional<String> trouble = VolumeReaders.trouble(reader.get(), situation);
+        if (trouble.isEmpty() && due.stream().anyMatch(situation::blocked)) {
+            trouble = reader.get().trouble().map(words -> "cannot start: " + words);
+        }
         trouble.ifPresent(words ->
                 draft.volumes().note(volume, FAILED_READING, situation.now().getEpochSecond() + " " + words));
         // A cluster at rest would not notice that the time is up.
@@ -105,7 +104,6 @@ final class Findings {
         if (Finding.of(volume).isPresent()) {
             return Finding.of(volume);
         }
-
         if (!volume.bound()
                 || VolumeNotes.has(volume, VolumeNotesRule.BLANK)
                 || LastServer.wasRetired(volume, situation)) {
@@ -153,9 +151,8 @@ final class Findings {
                     read.led() && read.slots().isEmpty() && received.isEmpty() && !LastServer.wasOutOfSight(volume);
             return planned || drained ? Optional.of(Finding.INCONCLUSIVE) : Optional.empty();
         }
-        // The operator ends a standalone primary only once its successor has every byte. If it promotes a replica in
-        // any
-        // other way, it has looked at that replica first, and the comparison is exact.
+        // The operator ends a standalone primary only once its successor has every byte. Before any other promotion,
+        // it has looked at the replica, and the comparison is exact.
         Finding ofHandover = situation.spec().isStandalone() ? Finding.RETIRED : Finding.INCONCLUSIVE;
         return switch (received.get().compare(files.growth().getAsLong())) {
             case HAS_ALL -> Optional.of(planned ? Finding.RETIRED : Finding.COMPARED);
@@ -185,8 +182,7 @@ final class Findings {
                 draft.volumes().note(volume, SyncPoint.ANNOTATION, "");
             } else if (!other.equals(best)
                     && !StrayVolumes.secondPrimaries(outage).contains(other)) {
-                // When all pods are deleted, a primary hands over and its successor ends before any operator has asked
-                // it.
+                // When all pods are deleted, a primary hands over, and its successor ends before it is asked.
                 boolean handedOver = best.led()
                         && other.led()
                         && !LastServer.wasOutOfSight(volume)

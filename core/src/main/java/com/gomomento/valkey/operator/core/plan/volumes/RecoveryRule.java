@@ -129,10 +129,10 @@ public final class RecoveryRule implements Rule.Repair {
         long currentEpoch = slots.epoch(decided.getLast().shard());
         Set<NodeName> chosen = new HashSet<>();
         for (Outage outage : decided) {
-            outage.candidates().stream()
-                    .map(CandidateVolume::volume)
-                    .filter(skipped::has)
-                    .forEach(volume -> SkippedVolumes.note(volume, draft));
+            List<CandidateVolume> givenUp = outage.candidates().stream()
+                    .filter(other -> skipped.has(other.volume()) && !SkippedVolumes.isNoted(other.volume()))
+                    .toList();
+            givenUp.forEach(other -> SkippedVolumes.note(other.volume(), draft));
             outage.candidates().stream()
                     .filter(candidate -> outage.best().isEmpty() && candidate.isBlank())
                     .forEach(blank -> draft.volumes().note(blank.volume(), VolumeNotesRule.BLANK, "true"));
@@ -144,6 +144,11 @@ public final class RecoveryRule implements Rule.Repair {
                             .noteData("shard " + outage.shard().index() + " starts from the older volume "
                                     + start.volume() + ": what was written to the shard after " + start.writtenAt()
                                     + " is gone");
+                } else if (givenUp.stream().anyMatch(CandidateVolume::mayHaveKeys)) {
+                    // A power cut takes the last second from a primary's file, and a replica may have synced it.
+                    draft.losses()
+                            .noteWrites("shard " + outage.shard().index() + " starts from its primary's volume "
+                                    + start.volume() + ", which may lack the last second of a skipped volume");
                 }
                 Findings.noteStart(best, outage, situation, draft);
                 best.nodes().ifPresent(nodes -> noteNodesConf(best, nodes, situation, draft));

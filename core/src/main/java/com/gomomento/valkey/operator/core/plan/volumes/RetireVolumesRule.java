@@ -142,8 +142,7 @@ public final class RetireVolumesRule implements Rule.Repair {
         }
         Optional<String> obstacle = situation.formed() ? obstacle(volume, shard, situation) : Optional.empty();
         obstacle.ifPresent(draft::waitUntil);
-        // A reader needs room, and the evidence for a receipt goes with the ValkeyNode or the primary. So these don't
-        // wait.
+        // These don't wait: a reader needs room, and the evidence for a receipt goes with the ValkeyNode.
         if (obstacle.isEmpty()
                 || LastServer.wasRetired(volume, situation)
                 || VolumeNotes.position(volume).isEmpty()
@@ -198,7 +197,6 @@ public final class RetireVolumesRule implements Rule.Repair {
                 .map(noted -> noted.next(situation.now(), keep))
                 .orElseGet(() -> UnusedTime.begin(situation.now()));
         if (finding == Finding.RETIRED || !time.end(keep).isAfter(situation.now())) {
-
             delete(volume, situation, draft);
             return Optional.empty();
         }

@@ -100,8 +100,7 @@ public record ReplicaWatch(
                             "cluster is paused, letting primary take writes alone");
                 }
             } else if (losesLastReplica(primary, seen)) {
-                // The kubelet is already ending that replica, which nobody will promote. So the API server is not
-                // asked.
+                // The kubelet is ending that replica, and nobody will promote it. So the API server is not asked.
                 if (leads) {
                     lift(context.valkey(), name, primary.server().id(), GONE);
                 }

@@ -182,7 +182,6 @@ public final class NoSilentLoss extends Invariant {
     }
 
     private void checkKeptAndReported(Stored cluster, Write write, List<Fate> holders) {
-
         String words = "the cluster lacks the write that " + write.server() + " acknowledged at " + write.atMillis()
                 + " ms, and ";
         check(

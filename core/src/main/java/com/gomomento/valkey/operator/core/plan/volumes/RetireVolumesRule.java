@@ -31,7 +31,7 @@ import java.util.Optional;
 /**
  * Gap: no member uses a volume any more.
  *
- * <p>Action: delete it at once if it has a receipt. Keep any other for {@code keepUnusedSeconds}, or until {@link RoomForClaims} needs its room.
+ * <p>Action: delete it at once if it has a receipt, and otherwise keep it for three days. {@link RoomForClaims} may need its room sooner.
  * If it likely has writes that the cluster lacks, skip it and report them. If slots come back empty, skip each volume that may have their keys.
  *
  * <p>Evidence: all slots are served. The shard's primary has a higher epoch, and it and a replica have its data on their disks. If the shard

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.harness.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,12 +59,24 @@ class WholeLoadIT {
                 assertThat(tester.call("CONFIG", "GET", "maxmemory-policy", "propagation-error-behavior")
                                 .toString())
                         .contains("volatile-lru", "ignore");
-                assertThat(tester.call("CONFIG", "GET", "min-replicas-to-write")
-                                .items()
-                                .getLast()
-                                .text())
-                        .isEqualTo("0");
+                // A server loads with the value 1. After that, only the primary requires a replica.
+                String required = tester.call("ROLE").items().getFirst().text().equals("master") ? "1" : "0";
+                Patience.until(
+                        LIMIT,
+                        "min-replicas-to-write " + required,
+                        () -> requiredReplicas(tester).equals(required));
             }
+        }
+    }
+
+    private static String requiredReplicas(RespConnection server) {
+        try {
+            return server.call("CONFIG", "GET", "min-replicas-to-write")
+                    .items()
+                    .getLast()
+                    .text();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.sim.check;
 
+import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
@@ -8,6 +10,7 @@ import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.rollout.Hold;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
@@ -80,8 +83,16 @@ public final class InvalidIsInert extends Invariant {
 
     private void note(Stored cluster) {
         ClusterKey key = new ClusterKey(cluster.key().namespace(), cluster.key().name());
-        Resolution resolution = SpecResolver.resolve(
-                SimKubernetesPort.declaration(key, cluster), Mirror.catalog(truth().api()), ZoneSpread.BEST_EFFORT);
+        ClusterDeclaration declaration = SimKubernetesPort.declaration(key, cluster);
+        Catalog shared = Mirror.catalog(truth().api());
+        // Until its turn in a rollout, a cluster's inputs are its own spec and the ValkeyConfig that it had before.
+        for (Catalog inputs :
+                List.of(Hold.catalog(declaration, shared, cluster.cluster().status()), shared)) {
+            note(cluster, key, SpecResolver.resolve(declaration, inputs, ZoneSpread.BEST_EFFORT));
+        }
+    }
+
+    private void note(Stored cluster, ClusterKey key, Resolution resolution) {
         if (!(resolution instanceof Resolution.Resolved(var spec))) {
             return;
         }

@@ -15,10 +15,8 @@ import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
-import com.gomomento.valkey.operator.core.volume.VolumeReader;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +80,7 @@ public final class RecoveryRule implements Rule.Repair {
                 decided.add(outage);
             }
         }
-        if (!decided.isEmpty() && awaitsOthers(outages, skipped, situation)) {
+        if (!decided.isEmpty() && awaitsOthers(outages, skipped, situation, draft)) {
             // A volume that is still being read can change the decision. It may be that of a replica whose takeover was
             // never noted, or it may show that slots have moved to another shard. A start before that reading could use
             // older data, or claim slots whose keys are elsewhere.
@@ -99,18 +97,14 @@ public final class RecoveryRule implements Rule.Repair {
         }
     }
 
-    private static boolean awaitsOthers(List<Outage> outages, SkippedVolumes skipped, Situation situation) {
+    private static boolean awaitsOthers(
+            List<Outage> outages, SkippedVolumes skipped, Situation situation, Draft draft) {
         boolean unread = outages.stream()
                 .filter(outage -> outage.starting().isEmpty())
                 .flatMap(outage ->
                         outage.candidates().stream().filter(candidate -> isWorthAWait(candidate, outage, situation)))
                 .anyMatch(candidate -> candidate.reading().isEmpty() && !skipped.has(candidate.volume()));
-        return unread
-                && situation.cluster().volumes().readers().values().stream()
-                        .map(VolumeReader::createdAt)
-                        .min(Comparator.naturalOrder())
-                        .filter(begun -> situation.isRecent(begun, TOGETHER))
-                        .isPresent();
+        return unread && VolumeReaders.haveBegunWithin(TOGETHER, situation, draft);
     }
 
     /** True if this reading is worth a wait. A takeover may lack its note, so a reading under way counts even if a primary's volume was read. */

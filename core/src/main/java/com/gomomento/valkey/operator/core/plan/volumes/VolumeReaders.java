@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,6 +57,19 @@ final class VolumeReaders {
     static boolean isOnItsWay(Volume volume, Situation situation) {
         return isFree(volume, situation)
                 && current(volume, situation).flatMap(VolumeReader::trouble).isEmpty();
+    }
+
+    /** True if all readings are this young, or one that has no result yet. An unused volume may have been read long before an outage. */
+    static boolean haveBegunWithin(Duration time, Situation situation, Draft draft) {
+        Collection<VolumeReader> readers =
+                situation.cluster().volumes().readers().values();
+        List<VolumeReader> young = readers.stream()
+                .filter(reader -> situation.isRecent(reader.createdAt(), time))
+                .toList();
+        return young.stream().anyMatch(reader -> reader.result().isEmpty() || young.size() == readers.size())
+                || draft.actions().stream()
+                        .anyMatch(action -> action instanceof VolumeAction.Read
+                                && !situation.ledger().refusals().containsKey(action.key()));
     }
 
     /** True if the pod for a volume is taking longer than usual, and Kubernetes names no reason. */

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param reading what its files say, if they were read after its last server had ended
  * @param position that server's role, epoch and slots: from its own files if they have them, and otherwise as the operator last saw them
  */
-record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Position> position) {
+record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Position> position, boolean skipped) {
 
     /**
      * Orders volumes that were read, the best last. An outdated volume has an epoch that is newer than its data, so the state comes first. A
@@ -45,7 +45,7 @@ record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Positi
                 .map(Reading.Nodes::position)
                 .or(() -> PrimaryEndpointSlice.correction(volume, situation))
                 .or(() -> VolumeNotes.position(volume));
-        return new CandidateVolume(volume, reading, position);
+        return new CandidateVolume(volume, reading, position, SkippedVolumes.has(volume, situation));
     }
 
     /** Returns how complete the data is; empty if the volume was not read. The empty volume of a primary that never had a write is complete. */

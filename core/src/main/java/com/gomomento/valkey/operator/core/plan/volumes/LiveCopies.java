@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class LiveCopies {
     private LiveCopies() {}
 
-    static boolean exist(Shard shard, List<Volume> volumes, SkippedVolumes skipped, Situation situation) {
+    static boolean exist(Shard shard, List<Volume> volumes, Situation situation) {
         SlotSet noted = SlotSet.union(volumes.stream()
                 .flatMap(volume -> VolumeNotes.position(volume).map(Position::slots).stream())
                 .toList());
@@ -31,7 +31,7 @@ final class LiveCopies {
         // the shard would go on empty or with older data beside a complete volume.
         Predicate<Member> counts = member -> !hasOtherSlots(member, noted, situation)
                 && !followsEmptyPrimary(member, situation)
-                && !isBehindAVolume(member, skipped, situation)
+                && !isBehindAVolume(member, situation)
                 && !comesTooLate(member, shard, situation);
         return Succession.followers(shard, situation).stream().anyMatch(counts)
                 || MisplacedPrimaries.lead(shard, situation)
@@ -89,8 +89,9 @@ final class LiveCopies {
      * may have been cut off for hours. Also true if the replica's primary has long been replaced by a later one, whose volume has the
      * data. The replica takes over only if the user skips that volume.
      */
-    private static boolean isBehindAVolume(Member replica, SkippedVolumes skipped, Situation situation) {
-        return volumesAheadOf(replica, situation).anyMatch(volume -> !volume.terminating() && !skipped.has(volume));
+    private static boolean isBehindAVolume(Member replica, Situation situation) {
+        return volumesAheadOf(replica, situation)
+                .anyMatch(volume -> !volume.terminating() && !SkippedVolumes.has(volume, situation));
     }
 
     /**

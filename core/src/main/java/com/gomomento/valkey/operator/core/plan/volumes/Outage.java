@@ -39,7 +39,7 @@ record Outage(
     private static final Duration AWAY = Duration.ofMinutes(1);
 
     /** Returns the shards that may have slots or keys which no live server has, in the order of their ids. */
-    static List<Outage> all(Situation situation, SkippedVolumes skipped) {
+    static List<Outage> all(Situation situation) {
         // Keys can be missing although every slot is served. The source of a move deletes each key that it has handed
         // over, and the target has these keys before it owns their slot. If the target dies and its shard had no
         // outage, its volume would never start, and the keys that have moved would be lost.
@@ -52,24 +52,21 @@ record Outage(
         situation.cluster().volumes().own().stream()
                 .filter(volume -> mayHaveData(volume, situation))
                 .collect(Collectors.groupingBy(Volume::shard, TreeMap::new, Collectors.toList()))
-                .forEach((id, volumes) ->
-                        ofShard(id, volumes, skipped, situation).ifPresent(outages::add));
+                .forEach((id, volumes) -> ofShard(id, volumes, situation).ifPresent(outages::add));
         return outages;
     }
 
     /** A shard with a live copy has an outage only of its displaced volumes. */
-    private static Optional<Outage> ofShard(
-            ShardId id, List<Volume> volumes, SkippedVolumes skipped, Situation situation) {
+    private static Optional<Outage> ofShard(ShardId id, List<Volume> volumes, Situation situation) {
         List<Member> members = situation.shard(id).members();
-        if (!situation.shards().containsKey(id)
-                || !LiveCopies.exist(situation.shard(id), volumes, skipped, situation)) {
-            return Optional.of(of(members, volumes, skipped, situation));
+        if (!situation.shards().containsKey(id) || !LiveCopies.exist(situation.shard(id), volumes, situation)) {
+            return Optional.of(of(members, volumes, situation));
         }
         // A replica that a network partition has kept ignorant can be elected with only some of the slots of its dead
         // primary. The shard then has a live copy, but the other slots are only on the dead primary's volume. Without
         // an outage for that volume, those slots would come back empty.
         List<Volume> displaced = volumes.stream()
-                .filter(volume -> !skipped.has(volume) && StrayVolumes.isDisplaced(volume, situation))
+                .filter(volume -> !SkippedVolumes.has(volume, situation) && StrayVolumes.isDisplaced(volume, situation))
                 .toList();
         if (displaced.isEmpty()) {
             return Optional.empty();
@@ -78,14 +75,14 @@ record Outage(
         List<Member> users = members.stream()
                 .filter(member -> all.of(member).filter(displaced::contains).isPresent())
                 .toList();
-        return Optional.of(of(users, displaced, skipped, situation));
+        return Optional.of(of(users, displaced, situation));
     }
 
-    private static Outage of(List<Member> members, List<Volume> volumes, SkippedVolumes skipped, Situation situation) {
+    private static Outage of(List<Member> members, List<Volume> volumes, Situation situation) {
         List<CandidateVolume> candidates = volumes.stream()
                 .map(volume -> CandidateVolume.of(volume, situation))
                 .toList();
-        List<CandidateVolume> own = StrayVolumes.without(candidates, skipped, situation);
+        List<CandidateVolume> own = StrayVolumes.without(candidates, situation);
         return new Outage(
                 volumes.getFirst().shard(),
                 members,
@@ -93,9 +90,9 @@ record Outage(
                 own,
                 members.stream().filter(member -> isStarting(member, situation)).findFirst(),
                 own.stream()
-                        .filter(candidate -> candidate.isUsable() && !skipped.has(candidate.volume()))
+                        .filter(candidate -> candidate.isUsable() && !candidate.skipped())
                         .max(CandidateVolume.BY_DATA)
-                        .map(best -> UnseenPromotions.orElse(best, own, skipped, situation)));
+                        .map(best -> UnseenPromotions.orElse(best, own, situation)));
     }
 
     private static boolean mayHaveData(Volume volume, Situation situation) {

@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 record PossiblePromotions(Situation situation, List<Outage> outages) {
 
     /** Returns the volumes without which a shard can't be decided, the most likely to be the newest first. */
-    List<CandidateVolume> awaited(Outage outage, SkippedVolumes skipped) {
+    List<CandidateVolume> awaited(Outage outage) {
         return Stream.concat(
                         outage.candidates().stream()
                                 .filter(candidate -> candidate.isOutOfReach() && mayBeNewer(candidate, outage)),
                         straysOutOfReach(outage))
-                .filter(candidate -> !skipped.has(candidate.volume()))
+                .filter(candidate -> !candidate.skipped())
                 .sorted(Comparator.comparingLong(CandidateVolume::epoch)
                         .thenComparing(CandidateVolume::led)
                         .reversed())

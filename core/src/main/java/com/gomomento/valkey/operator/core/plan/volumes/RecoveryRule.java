@@ -49,21 +49,20 @@ public final class RecoveryRule implements Rule.Repair {
                 || (volumes.own().isEmpty() && volumes.readers().isEmpty())) {
             return;
         }
-        SkippedVolumes skipped = new SkippedVolumes(situation);
         // No outage has these, so no start would note them.
         volumes.own().stream()
-                .filter(volume -> skipped.has(volume) && StrayVolumes.isDisplaced(volume, situation))
+                .filter(volume -> SkippedVolumes.has(volume, situation) && StrayVolumes.isDisplaced(volume, situation))
                 .forEach(volume -> SkippedVolumes.note(volume, draft));
-        List<Outage> outages = Outage.all(situation, skipped);
+        List<Outage> outages = Outage.all(situation);
         PossiblePromotions promotions = new PossiblePromotions(situation, outages);
         VolumeReaders.keepFor(
                 outages.stream()
                         .flatMap(outage -> outage.candidates().stream()
                                 .filter(candidate ->
                                         !RoomForRecovery.mustDropReading(candidate, outage, promotions, situation)))
-                        .filter(candidate -> !skipped.has(candidate.volume()))
+                        .filter(candidate -> !candidate.skipped())
                         .toList(),
-                outages.isEmpty() ? Findings.read(skipped, situation, draft) : Set.of(),
+                outages.isEmpty() ? LostWrites.read(situation, draft) : Set.of(),
                 situation,
                 draft);
         Rejoin.endSurplus(outages, situation, draft);
@@ -73,14 +72,14 @@ public final class RecoveryRule implements Rule.Repair {
                     .forEach(candidate -> new StartSpec(candidate.volume(), situation).noteFailure(outage, draft));
             if (outage.starting().isPresent()) {
                 draft.volumes().recover(outage.shard());
-                Rejoin.advance(outage.starting().get(), outage, skipped, situation, draft);
-            } else if (new RecoveryWaits(outage, skipped, situation, draft).any(promotions)) {
+                Rejoin.advance(outage.starting().get(), outage, situation, draft);
+            } else if (new RecoveryWaits(outage, situation, draft).any(promotions)) {
                 draft.volumes().recover(outage.shard());
             } else {
                 decided.add(outage);
             }
         }
-        if (!decided.isEmpty() && awaitsOthers(outages, skipped, situation, draft)) {
+        if (!decided.isEmpty() && awaitsOthers(outages, situation, draft)) {
             // A volume that is still being read can change the decision. It may be that of a replica whose takeover was
             // never noted, or it may show that slots have moved to another shard. A start before that reading could use
             // older data, or claim slots whose keys are elsewhere.
@@ -88,22 +87,21 @@ public final class RecoveryRule implements Rule.Repair {
             draft.because(Reason.Kind.UNSERVED, RecoveryWaits.READING);
         } else if (!decided.isEmpty()) {
             UnseenPromotions.noteHeirs(
-                    outages.stream().flatMap(outage -> promotions.awaited(outage, skipped).stream()), situation, draft);
-            start(decided, new StartSlots(situation, outages), promotions, skipped, situation, draft);
+                    outages.stream().flatMap(outage -> promotions.awaited(outage).stream()), situation, draft);
+            start(decided, new StartSlots(situation, outages), promotions, situation, draft);
         }
         if (draft.volumes().recovers()) {
-            new RoomForRecovery(situation, draft).make(outages, skipped, promotions);
+            new RoomForRecovery(situation, draft).make(outages, promotions);
             draft.wakeWithin(situation.isStuck() ? POLL.multipliedBy(5) : POLL);
         }
     }
 
-    private static boolean awaitsOthers(
-            List<Outage> outages, SkippedVolumes skipped, Situation situation, Draft draft) {
+    private static boolean awaitsOthers(List<Outage> outages, Situation situation, Draft draft) {
         boolean unread = outages.stream()
                 .filter(outage -> outage.starting().isEmpty())
                 .flatMap(outage ->
                         outage.candidates().stream().filter(candidate -> isWorthAWait(candidate, outage, situation)))
-                .anyMatch(candidate -> candidate.reading().isEmpty() && !skipped.has(candidate.volume()));
+                .anyMatch(candidate -> candidate.reading().isEmpty() && !candidate.skipped());
         return unread && VolumeReaders.haveBegunWithin(TOGETHER, situation, draft);
     }
 
@@ -114,17 +112,12 @@ public final class RecoveryRule implements Rule.Repair {
     }
 
     private static void start(
-            List<Outage> decided,
-            StartSlots slots,
-            PossiblePromotions promotions,
-            SkippedVolumes skipped,
-            Situation situation,
-            Draft draft) {
+            List<Outage> decided, StartSlots slots, PossiblePromotions promotions, Situation situation, Draft draft) {
         long currentEpoch = slots.epoch(decided.getLast().shard());
         Set<NodeName> chosen = new HashSet<>();
         for (Outage outage : decided) {
             List<CandidateVolume> givenUp = outage.candidates().stream()
-                    .filter(other -> skipped.has(other.volume()) && !SkippedVolumes.isNoted(other.volume()))
+                    .filter(other -> other.skipped() && !SkippedVolumes.isNoted(other.volume()))
                     .toList();
             givenUp.forEach(other -> SkippedVolumes.note(other.volume(), draft));
             outage.candidates().stream()
@@ -144,7 +137,7 @@ public final class RecoveryRule implements Rule.Repair {
                             .noteWrites("shard " + outage.shard().index() + " starts from its primary's volume "
                                     + start.volume() + ", which may lack the last second of a skipped volume");
                 }
-                Findings.noteStart(best, outage, situation, draft);
+                LostWrites.noteStart(best, outage, situation, draft);
                 best.nodes().ifPresent(nodes -> noteNodesConf(best, nodes, situation, draft));
                 StrayVolumes.noteSlotsLeft(outage, start, draft);
                 LastPod.noteReader(best.volume(), situation, draft);

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Finds what keeps a shard without a live copy from being decided, and tells users. */
-record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation, Draft draft) {
+record RecoveryWaits(Outage outage, Situation situation, Draft draft) {
 
     static final String READING = "reading the volumes to find the newest data";
 
@@ -52,7 +52,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
         Optional<Volume> volume = situation.cluster().volumes().of(member);
         return !member.ended()
                 && member.pod().isPresent()
-                && volume.filter(skipped::has).isPresent();
+                && volume.filter(its -> SkippedVolumes.has(its, situation)).isPresent();
     }
 
     /** Such a replica goes last, because it takes over if the user skips a volume that can't start. */
@@ -80,7 +80,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
     }
 
     private boolean forAVolume(PossiblePromotions promotions) {
-        List<CandidateVolume> awaited = promotions.awaited(outage, skipped);
+        List<CandidateVolume> awaited = promotions.awaited(outage);
         Optional<String> offer = awaited.stream()
                 .flatMap(candidate -> whyAwaited(candidate).stream())
                 .findFirst();
@@ -100,7 +100,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
         return VolumeReaders.trouble(candidate, situation)
                 .map(why -> down() + " and waits for volume " + volume.name() + ", which may have its newest data ("
                         + why + "); "
-                        + skipped.offer(volume, outage));
+                        + SkippedVolumes.offer(volume, outage, situation));
     }
 
     private boolean forRoom() {

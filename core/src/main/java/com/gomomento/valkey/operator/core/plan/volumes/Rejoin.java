@@ -50,7 +50,7 @@ final class Rejoin {
         }
     }
 
-    static void advance(Member member, Outage outage, SkippedVolumes skipped, Situation situation, Draft draft) {
+    static void advance(Member member, Outage outage, Situation situation, Draft draft) {
         Start start = member.start().orElseThrow();
         Optional<Volume> volume = situation.cluster().volumes().of(member);
         String words = "starting shard " + outage.shard().index() + " from volume " + start.volume() + " in pod "
@@ -65,13 +65,13 @@ final class Rejoin {
                             member.name())
                     .on(new MemberVolume.Old(start, AppendOnlyFileRule.fsync(situation))));
         }
-        if (volume.filter(skipped::has).isPresent()) {
+        if (volume.filter(its -> SkippedVolumes.has(its, situation)).isPresent()) {
             end(member, "its volume is skipped", draft);
         } else if (volume.filter(its -> new StartSpec(its, situation).isWorthAnotherPod(member))
                 .isPresent()) {
             end(member, "it cannot start, and another pod may", draft);
         } else if (!(member.report() instanceof Reachable answer)) {
-            volume.flatMap(its -> offer(member, its, outage, skipped, situation))
+            volume.flatMap(its -> offer(member, its, outage, situation))
                     .ifPresentOrElse(
                             offer -> draft.lastResort(Reason.Kind.UNSERVED, words + offer),
                             () -> draft.because(Reason.Kind.UNSERVED, words));
@@ -99,17 +99,16 @@ final class Rejoin {
     }
 
     /** Returns the end of a sentence with the command that gives the volume up. It is empty while the operator has a better way. */
-    private static Optional<String> offer(
-            Member member, Volume volume, Outage outage, SkippedVolumes skipped, Situation situation) {
+    private static Optional<String> offer(Member member, Volume volume, Outage outage, Situation situation) {
         if (!situation.isStuck()) {
             return Optional.empty();
         }
         if (member.machine().isPresent() && situation.isOnUnreadyMachine(member)) {
             return Optional.of(", whose Kubernetes node " + member.machine().get() + " is not ready; "
-                    + skipped.offer(volume, outage));
+                    + SkippedVolumes.offer(volume, outage, situation));
         }
         if (member.blocked() && !new StartSpec(volume, situation).hasFallback()) {
-            return Optional.of(", which cannot start; " + skipped.offer(volume, outage));
+            return Optional.of(", which cannot start; " + SkippedVolumes.offer(volume, outage, situation));
         }
         return Optional.empty();
     }

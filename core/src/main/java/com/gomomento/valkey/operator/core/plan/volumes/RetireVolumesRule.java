@@ -68,14 +68,13 @@ public final class RetireVolumesRule implements Rule.Repair {
         if (unused.isEmpty()) {
             return;
         }
-        SkippedVolumes skipped = new SkippedVolumes(situation);
         List<Volume> unneeded = new ArrayList<>();
         List<Volume> blocking = new ArrayList<>();
         for (Volume volume : unused) {
             Optional<Instant> end = Optional.empty();
             if (draft.volumes().recovers()) {
                 draft.waitUntil("all slots are served");
-            } else if (skipped.has(volume)) {
+            } else if (SkippedVolumes.has(volume, situation)) {
                 blocking.add(volume);
                 draft.advise(
                         "the skipped volume " + volume.name()
@@ -91,11 +90,11 @@ public final class RetireVolumesRule implements Rule.Repair {
                 if (!Finding.rulesOutLoss(volume)) {
                     blocking.addFirst(volume);
                 }
-            } else if (Findings.isOutOfReach(volume, situation)) {
+            } else if (LostWrites.isOutOfReach(volume, situation)) {
                 blocking.add(volume);
             }
             if (!VolumeNotesRule.mustStayUnchanged(volume, draft)) {
-                draft.volumes().keep(UnusedVolume.of(volume, skipped.has(volume), end));
+                draft.volumes().keep(UnusedVolume.of(volume, SkippedVolumes.has(volume, situation), end));
             }
         }
         RoomForClaims.surplus(unneeded, situation, draft).forEach(volume -> delete(volume, situation, draft));
@@ -147,7 +146,7 @@ public final class RetireVolumesRule implements Rule.Repair {
                 || LastServer.wasRetired(volume, situation)
                 || VolumeNotes.position(volume).isEmpty()
                 || CandidateVolume.of(volume, situation).reading().isPresent()) {
-            Findings.of(volume, situation)
+            LostWrites.of(volume, situation)
                     .ifPresent(found -> draft.volumes().note(volume, Finding.ANNOTATION, found.name()));
         }
         return obstacle.isEmpty();
@@ -155,14 +154,14 @@ public final class RetireVolumesRule implements Rule.Repair {
 
     /** True if nothing shows lost writes on a volume, and no reading is about to. It reports the loss if there is one. */
     private static boolean hasNoLoss(Volume volume, Situation situation, Draft draft) {
-        if (Findings.of(volume, situation).isPresent()) {
+        if (LostWrites.of(volume, situation).isPresent()) {
             return true;
         }
         Optional<Reading> files = CandidateVolume.of(volume, situation).reading();
         files.ifPresentOrElse(
                 read -> report(volume, read, situation, draft),
                 () -> draft.waitUntil("volume " + volume.name() + " has been read"));
-        return files.isEmpty() && Findings.isOutOfReach(volume, situation) && !EarlierDoubt.isOpen(volume);
+        return files.isEmpty() && LostWrites.isOutOfReach(volume, situation) && !EarlierDoubt.isOpen(volume);
     }
 
     /** True if the shard would have to start from this volume after one more fault. */
@@ -191,7 +190,7 @@ public final class RetireVolumesRule implements Rule.Repair {
 
     /** Deletes a volume that has a receipt, or whose time is up. Returns when that is, while the time runs. */
     private static Optional<Instant> retire(Volume volume, Situation situation, Draft draft) {
-        Finding finding = Findings.of(volume, situation).orElse(Finding.INCONCLUSIVE);
+        Finding finding = LostWrites.of(volume, situation).orElse(Finding.INCONCLUSIVE);
         Duration keep = situation.spec().storage().map(Storage::keepUnused).orElse(Storage.KEEP_UNUSED);
         UnusedTime time = UnusedTime.of(volume)
                 .map(noted -> noted.next(situation.now(), keep))

@@ -97,18 +97,20 @@ record RoomForRecovery(Situation situation, Draft draft) {
                 && outage.best().filter(best -> !best.equals(candidate)).isPresent()
                 && !promotions.mayBeNewer(
                         new CandidateVolume(
-                                candidate.volume(), Optional.empty(), VolumeNotes.position(candidate.volume())),
+                                candidate.volume(),
+                                Optional.empty(),
+                                VolumeNotes.position(candidate.volume()),
+                                candidate.skipped()),
                         outage);
     }
 
     /** Makes room for the shards that are on their way back. */
-    void make(List<Outage> outages, SkippedVolumes skipped, PossiblePromotions promotions) {
+    void make(List<Outage> outages, PossiblePromotions promotions) {
         List<Outage> down = outages.stream()
                 .filter(outage -> draft.volumes().recovers(outage.shard()))
                 .toList();
-        List<Lack> lacks = down.stream()
-                .flatMap(outage -> lacks(outage, skipped, promotions))
-                .toList();
+        List<Lack> lacks =
+                down.stream().flatMap(outage -> lacks(outage, promotions)).toList();
         List<Member> empty = down.stream()
                 // Once the primary's pod exists, an earlier pod without data goes even if no room is lacking, because a
                 // new replica has to be spread over the zones relative to that primary.
@@ -170,7 +172,7 @@ record RoomForRecovery(Situation situation, Draft draft) {
         return true;
     }
 
-    private Stream<Lack> lacks(Outage outage, SkippedVolumes skipped, PossiblePromotions promotions) {
+    private Stream<Lack> lacks(Outage outage, PossiblePromotions promotions) {
         if (outage.starting().isPresent()) {
             Member member = outage.starting().get();
             PodView pod = member.pod().orElseThrow();
@@ -179,7 +181,7 @@ record RoomForRecovery(Situation situation, Draft draft) {
                             .filter(PodView.Unschedulable.class::isInstance)
                             .flatMap(trouble -> crowded(volume, trouble.message(), pod.createdAt())));
         }
-        List<Volume> awaited = promotions.awaited(outage, skipped).stream()
+        List<Volume> awaited = promotions.awaited(outage).stream()
                 .filter(candidate -> candidate.reading().isEmpty())
                 .map(CandidateVolume::volume)
                 .toList();

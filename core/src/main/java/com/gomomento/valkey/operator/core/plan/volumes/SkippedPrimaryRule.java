@@ -96,7 +96,7 @@ public final class SkippedPrimaryRule implements Rule.Repair {
     }
 
     private static void giveUp(Volume volume, Member replica, Situation situation, Draft draft) {
-        boolean skipped = new SkippedVolumes(situation).has(volume);
+        boolean skipped = SkippedVolumes.has(volume, situation);
         if (skipped) {
             SkippedVolumes.note(volume, draft);
         }

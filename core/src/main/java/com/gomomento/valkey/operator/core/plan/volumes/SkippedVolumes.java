@@ -25,16 +25,10 @@ final class SkippedVolumes {
 
     private static final String ANNOTATION = Markers.PREFIX + "skip-volumes";
 
-    private final Situation situation;
-    private final List<Volume> volumes;
-    private final String value;
-    private final SortedSet<String> names;
+    private SkippedVolumes() {}
 
-    SkippedVolumes(Situation situation) {
-        this.situation = situation;
-        volumes = situation.cluster().volumes().all();
-        value = situation.metadata().annotation(ANNOTATION).orElse("");
-        names = names(value);
+    private static String value(Situation situation) {
+        return situation.metadata().annotation(ANNOTATION).orElse("");
     }
 
     /** Returns the volumes that the value of an annotation lists. */
@@ -47,8 +41,8 @@ final class SkippedVolumes {
         return names;
     }
 
-    boolean has(Volume volume) {
-        return isNamed(volume) || isNoted(volume);
+    static boolean has(Volume volume, Situation situation) {
+        return isNamed(volume, situation) || isNoted(volume);
     }
 
     /** True if the volume's own note says that it is skipped. That note outlasts the cluster's annotation. */
@@ -60,21 +54,23 @@ final class SkippedVolumes {
         draft.volumes().note(volume, VolumeNotes.STANDING, VolumeNotes.Standing.SKIPPED.name());
     }
 
-    private boolean isNamed(Volume volume) {
-        return names.contains(volume.name())
-                && !VolumeNotes.text(volume, VolumeNotes.OUTLIVED_SKIP)
-                        .equals(Fingerprint.of(value).hex());
+    private static boolean isNamed(Volume volume, Situation situation) {
+        String request = request(volume, situation);
+        return !request.isEmpty() && !request.equals(VolumeNotes.text(volume, VolumeNotes.OUTLIVED_SKIP));
     }
 
-    /** Returns {@link VolumeNotes#OUTLIVED_SKIP} for a volume whose server is a live member. */
-    String outlived(Volume volume) {
-        return names.contains(volume.name()) ? Fingerprint.of(value).hex() : "";
+    /** Returns the fingerprint of the annotation if it names a volume. A live server's volume notes it in {@link VolumeNotes#OUTLIVED_SKIP}. */
+    static String request(Volume volume, Situation situation) {
+        String value = value(situation);
+        return !value.isEmpty() && names(value).contains(volume.name())
+                ? Fingerprint.of(value).hex()
+                : "";
     }
 
     /** Returns what the user gets by skipping a volume, and the command for it. That repeats the names which are skipped already. */
-    String offer(Volume volume, Outage outage) {
+    static String offer(Volume volume, Outage outage, Situation situation) {
         List<CandidateVolume> rest = outage.candidates().stream()
-                .filter(other -> !other.volume().equals(volume) && !has(other.volume()))
+                .filter(other -> !other.volume().equals(volume) && !other.skipped())
                 .toList();
         String price = outage.members().stream()
                 .filter(member -> member.live() && member.holdsCopy())
@@ -88,18 +84,22 @@ final class SkippedVolumes {
                 .orElse(
                         rest.stream().anyMatch(CandidateVolume::isOutOfReach)
                                 ? "from an older volume, if one can be read"
-                                : withoutVolumes());
-        String next = volumes.stream()
-                .filter(other -> other.equals(volume) || isNamed(other))
+                                : withoutVolumes(situation));
+        String next = situation.cluster().volumes().all().stream()
+                .filter(other -> other.equals(volume) || isNamed(other, situation))
                 .map(Volume::name)
                 .collect(Collectors.joining(","));
         // Only a changed value counts as a new request to skip.
         return "as a last resort, "
-                + offer(price, situation.metadata().key(), ANNOTATION, next + (next.equals(value) ? "," : ""));
+                + offer(
+                        price,
+                        situation.metadata().key(),
+                        ANNOTATION,
+                        next + (next.equals(value(situation)) ? "," : ""));
     }
 
     /** A user who skips the last volume must hear of a backup first. */
-    private String withoutVolumes() {
+    private static String withoutVolumes(Situation situation) {
         Optional<Backup> newest = DataHistory.goodBackups(situation).stream().findFirst();
         if (newest.isPresent() && Filling.onShardLoss(situation) == BackupSpec.OnShardLoss.RESTORE) {
             return "from backup " + newest.get().name() + " and lose the writes after "

@@ -23,11 +23,10 @@ final class StrayVolumes {
     private StrayVolumes() {}
 
     /** Returns a shard's candidates without the strays; all of them if no other can be started. */
-    static List<CandidateVolume> without(
-            List<CandidateVolume> candidates, SkippedVolumes skipped, Situation situation) {
+    static List<CandidateVolume> without(List<CandidateVolume> candidates, Situation situation) {
         List<CandidateVolume> own = candidates.stream()
                 .filter(candidate -> !(differs(candidate, candidates) && belongsToOthers(candidate, situation)))
-                .filter(candidate -> !hasLeftItsSlots(candidate, candidates, skipped, situation))
+                .filter(candidate -> !hasLeftItsSlots(candidate, candidates, situation))
                 .toList();
         return own.stream().allMatch(other -> other.reading().isPresent() && !other.isUsable()) ? candidates : own;
     }
@@ -117,7 +116,7 @@ final class StrayVolumes {
      * The replica of such a primary has its epoch, and no data either.
      */
     private static boolean hasLeftItsSlots(
-            CandidateVolume candidate, List<CandidateVolume> mates, SkippedVolumes skipped, Situation situation) {
+            CandidateVolume candidate, List<CandidateVolume> mates, Situation situation) {
         if (candidate.nodes().isEmpty()
                 || !candidate.slots().isEmpty()
                 || !candidate.openSlots().isEmpty()) {
@@ -128,7 +127,7 @@ final class StrayVolumes {
                 .toList());
         return mates.stream()
                 .anyMatch(mate -> mate.isOfPrimary()
-                        && (candidate.led() || (candidate.epoch() > mate.epoch() && !skipped.has(mate.volume())))
+                        && (candidate.led() || (candidate.epoch() > mate.epoch() && !mate.skipped()))
                         && haveNoLiveCopy(mate.slots(), situation)
                         && !mate.slots().intersects(elsewhere));
     }

@@ -33,15 +33,14 @@ final class UnseenPromotions {
     private UnseenPromotions() {}
 
     /** Returns such a volume if {@code best} has no later writes and there is a sign of a promotion, and otherwise {@code best}. */
-    static CandidateVolume orElse(
-            CandidateVolume best, List<CandidateVolume> candidates, SkippedVolumes skipped, Situation situation) {
+    static CandidateVolume orElse(CandidateVolume best, List<CandidateVolume> candidates, Situation situation) {
         // The EndpointSlice names the last primary reliably, unless it was deleted with an earlier cluster.
         if (situation.spec().isStandalone()
                 && PrimaryEndpointSlice.term(situation).isPresent()) {
             return best;
         }
         return candidates.stream()
-                .filter(other -> other.isComplete() && !skipped.has(other.volume()))
+                .filter(other -> other.isComplete() && !other.skipped())
                 .filter(other -> hasLedUnderANewEpoch(other, best, candidates) || seemsPromoted(other, best, situation))
                 .max(Comparator.comparing(UnseenPromotions::writtenAt))
                 .orElse(best);

@@ -79,7 +79,7 @@ public final class VolumeNotesRule implements Rule.Repair {
             notes.put(VolumeNotes.MEMBER, member.name().value());
             notes.putAll(LastPod.notes(member, situation));
             if (!member.silent()) {
-                Findings.NOTES.forEach(name -> notes.put(name, ""));
+                LostWrites.NOTES.forEach(name -> notes.put(name, ""));
             }
         });
         // The notes describe the earlier server until a server that has started on the volume serves. Suppose that they
@@ -140,7 +140,7 @@ public final class VolumeNotesRule implements Rule.Repair {
         notes.put(RoomForRecovery.MADE, "");
         notes.put(BLANK, "");
         notes.put(VolumeNotes.UNWRITTEN, "");
-        notes.put(VolumeNotes.OUTLIVED_SKIP, new SkippedVolumes(situation).outlived(volume));
+        notes.put(VolumeNotes.OUTLIVED_SKIP, SkippedVolumes.request(volume, situation));
         notes.put(
                 VolumeNotes.STANDING,
                 (mayTakeOver(member, situation, draft) ? Standing.HEIR : Standing.CURRENT).name());

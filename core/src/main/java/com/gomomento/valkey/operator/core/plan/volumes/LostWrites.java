@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * Finds out whether an unused volume has writes that the cluster lacks. It has the volume read unless its server had only copies. Such a reading
  * gives way to every recovery and every repair. A wrong answer costs a warning and no data, because the volume is kept either way.
  */
-final class Findings {
+final class LostWrites {
 
     /** On a volume: when its last reading was given up, in seconds since 1970, and why. */
     private static final String FAILED_READING = Markers.PREFIX + "failed-reading";
@@ -37,14 +37,14 @@ final class Findings {
     private static final Duration RETRY = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofSeconds(2);
 
-    private Findings() {}
+    private LostWrites() {}
 
     /** Begins the readings, and returns the volumes whose readers must stay. Call it only while no shard has an outage. */
-    static Set<String> read(SkippedVolumes skipped, Situation situation, Draft draft) {
+    static Set<String> read(Situation situation, Draft draft) {
         return situation.cluster().volumes().own().stream()
                 .filter(volume -> situation.cluster().volumes().user(volume).isEmpty()
                         && !volume.terminating()
-                        && !skipped.has(volume)
+                        && !SkippedVolumes.has(volume, situation)
                         && withoutReading(volume, situation).isEmpty()
                         && advance(volume, situation, draft))
                 .map(Volume::name)

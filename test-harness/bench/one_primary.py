@@ -22,13 +22,6 @@ def has_replica(ip):
     return "state=online" in info(ip, "replication").get("slave0", "")
 
 
-def await_stream(ip: str) -> None:
-    """After a full sync, a replica is online for up to a second before its primary sends it any write."""
-    primary = Connection(ip, timeout=60)
-    primary.call("SET", "streaming", "yes")
-    primary.call("WAIT", 1, 0)
-
-
 class Standalone(Cluster):
     """The cluster `bench` with one replica. Each event returns when the cluster is healthy again."""
 
@@ -38,7 +31,6 @@ class Standalone(Cluster):
         until("a primary with a replica behind the Service", lambda: has_replica(self.ip))
 
     def kill(self):
-        await_stream(self.ip)
         with self.replacing(self.pods(primary=True)) as pods:
             send(pods, signal.SIGKILL)
 

@@ -29,7 +29,7 @@ class DataPagesIT {
     private static final String IMPORT = "docs/user/IMPORT.md";
     private static final String VOLUMES = "docs/user/VOLUMES.md";
     private static final String TLS_SWITCH = "docs/user/TLS_SWITCH.md";
-    static final Set<String> PAGES = Set.of(BACKUP, IMPORT, VOLUMES, TLS_SWITCH, KeptVolumeIT.PAGE);
+    static final Set<String> PAGES = Set.of(BACKUP, IMPORT, VOLUMES, TLS_SWITCH, KeptVolumePage.PAGE);
 
     @Test
     void theDisasterDrillWorks(Scenario scenario, @TempDir Path folder) throws IOException, InterruptedException {

@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -30,10 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 @ScenarioTest
 @LeavesOperatorAlone
 class KeptVolumeIT {
-    static final String PAGE = "docs/user/KEPT_VOLUMES.md";
-
-    private static final String CLAIM_ON_THE_PAGE = "journal-8c04d";
-
     @Test
     void aKeyOfAShardedClusterComesBack(Scenario scenario, @TempDir Path folder)
             throws IOException, InterruptedException {
@@ -63,15 +58,9 @@ class KeptVolumeIT {
         Files.writeString(appendOnlyFile(volume), "*3\r\n$3\r\nSET", StandardOpenOption.APPEND);
         Map<Path, String> before = contents(volume);
 
-        List<Pages.Block> steps = Pages.blocks(PAGE).stream()
-                .filter(block -> !block.language().equals("text"))
-                .toList();
-        for (Pages.Block step : steps.subList(0, steps.size() - 1)) {
-            follow(step, scenario, folder, claim);
-        }
+        KeptVolumePage page = new KeptVolumePage(claims, claim, folder);
+        page.copyBack();
 
-        assertThat(cli(scenario, journal.livePods().getFirst(), "GET", "entry:kept"))
-                .isEqualToIgnoringNewLines("kept");
         assertThat(folder.resolve("kept.rdb"))
                 .content(StandardCharsets.ISO_8859_1)
                 .contains("entry");
@@ -79,16 +68,7 @@ class KeptVolumeIT {
         String address = journal.pod("kept").getStatus().getPodIP();
         assertThatThrownBy(() -> new Socket(address, 6379).close()).isInstanceOf(ConnectException.class);
 
-        follow(steps.getLast(), scenario, folder, claim);
-        String loss = claims.condition("DataLost");
-        String acknowledge = loss.substring(loss.lastIndexOf("kubectl annotate"));
-        assertThat(new Reader(scenario.bench().cluster(), folder).run(steps.getLast(), List.of(acknowledge)))
-                .isEmpty();
-        Patience.until(
-                Claims.LIMIT,
-                "the conditions about the volume to end",
-                () -> claims.condition("DataLost").isEmpty()
-                        && !claims.condition("NeedsAttention").contains(claim));
+        page.giveUp();
         assertThat(claims.all()).hasSize(1);
     }
 
@@ -107,20 +87,6 @@ class KeptVolumeIT {
         Patience.until(
                 Claims.LIMIT, "DataLost", () -> !claims.condition("DataLost").isEmpty());
         cluster.awaitState("Active", Claims.LIMIT);
-    }
-
-    private static void follow(Pages.Block step, Scenario scenario, Path folder, String claim)
-            throws IOException, InterruptedException {
-        String text = step.commands()
-                .replace("default", scenario.namespace())
-                .replace(CLAIM_ON_THE_PAGE, claim)
-                .replace("valkey:9.1.0", "valkey:" + Scenario.SERVER_VERSION);
-        if (step.file().isPresent()) {
-            Files.writeString(folder.resolve(step.file().get()), text);
-        }
-        Pages.Block here = new Pages.Block(step.page(), step.line(), step.language(), text);
-        assertThat(new Reader(scenario.bench().cluster(), folder).run(here, Reader.commands(here)))
-                .isEmpty();
     }
 
     private static String cli(Scenario scenario, Pod pod, String... command) {

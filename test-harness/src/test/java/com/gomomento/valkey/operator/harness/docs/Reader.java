@@ -34,12 +34,17 @@ record Reader(LocalCluster instance, Path folder) {
 
     /** Runs the commands of a block, and returns a sentence for each thing that went wrong. */
     List<String> run(Pages.Block block, List<String> commands) throws IOException, InterruptedException {
+        return run(
+                block, commands, Pages.output(block).map(Pages.Block::commands).orElse(""));
+    }
+
+    /** The same for a reader whose names differ from those on the page. */
+    List<String> run(Pages.Block block, List<String> commands, String shown) throws IOException, InterruptedException {
         List<String> failures = new ArrayList<>();
         StringBuilder printed = new StringBuilder();
         for (String command : commands) {
             printed.append(run(command, failures));
         }
-        String shown = Pages.output(block).map(Pages.Block::commands).orElse("");
         // Like a reader, look again if the operator has not got that far yet.
         for (int look = 0;
                 look < LOOKS

@@ -2,17 +2,19 @@ package com.gomomento.valkey.operator.harness.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.harness.docs.KeptVolumePage;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The volume of a primary that has crashed stays, and DataLost tells exactly whether it has writes that the replica had not received. */
 @ScenarioTest
@@ -20,18 +22,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 class CrashedPrimaryIT {
     private static final Duration LIMIT = Claims.LIMIT;
 
-    /** The operator waits ever longer before it replaces young pods that die, so only a run by hand asks for many. */
-    private static final int CRASHES =
-            Integer.parseInt(System.getenv().getOrDefault("VALKEY_OPERATOR_IT_CRASHES", "2"));
+    /** The operator waits ever longer before it replaces young pods that die, so further crashes get further clusters. */
+    private static final int CRASHES_OF_A_CLUSTER = 2;
+
+    static IntStream clusters() {
+        int crashes = Integer.parseInt(System.getenv().getOrDefault("VALKEY_OPERATOR_IT_CRASHES", "2"));
+        return IntStream.range(0, Math.ceilDiv(crashes, CRASHES_OF_A_CLUSTER));
+    }
 
     @ParameterizedTest
     @EachServerVersion
-    void writesThatAStalledReplicaLacksAreKeptAndReported(String version, Scenario scenario) throws IOException {
-        Standalone jobs = create(scenario, scenario.config("server", scenario.image(version), Map.of()));
+    void writesThatAStalledReplicaLacksAreKeptAndReported(String version, Scenario scenario, @TempDir Path folder)
+            throws IOException, InterruptedException {
+        Standalone jobs = create(scenario, scenario.config("server", scenario.image(version), Map.of()), 1);
         Claims claims = new Claims(scenario, jobs.cluster());
         Pod old = jobs.primary();
         Pod replica = jobs.cluster().pod(jobs.behind("replicas").getFirst());
-        Path file = claims.lastFile(old);
 
         scenario.faults().freeze(replica);
         try (RespConnection client = RespConnection.open(old.getStatus().getPodIP(), Door.USUAL, LIMIT)) {
@@ -39,7 +45,7 @@ class CrashedPrimaryIT {
             for (int i = 0; i < 1500; i++) {
                 client.call("SET", "large" + i % 10, "x".repeat(10_000));
             }
-            assertThat(client.call("SET", "entry", "never replicated")).isEqualTo(new Reply.Text("OK"));
+            assertThat(client.call("SET", "entry", "kept")).isEqualTo(new Reply.Text("OK"));
             // While an fsync runs, the server answers writes that are not in its file yet.
             client.call("WAITAOF", "1", "0", "0");
         }
@@ -51,13 +57,18 @@ class CrashedPrimaryIT {
         Patience.until(
                 LIMIT, "the report", () -> claims.condition("DataLost").contains("volume " + claim + " is kept"));
         assertThat(jobs.call(jobs.host("primary"), "GET", "entry")).isInstanceOf(Reply.Nothing.class);
-        assertThat(file).content(StandardCharsets.ISO_8859_1).contains("never replicated");
         Patience.until(LIMIT, "the list", () -> claims.unused("lostWrites").equals(Map.of(claim, "Likely")));
+        new KeptVolumePage(claims, claim, folder).copyBack();
     }
 
-    /** The quota has room for one more claim than there are pods, as that of the guide to job queues. */
-    @Test
-    void harmlessCrashesAreQuietAndLeaveRoomForAnUpdate(Scenario scenario, @TempDir Path folder) throws IOException {
+    /**
+     * The first crash comes as soon as a new replica has made the cluster Active. The quota has room for one more claim than there are
+     * pods, as that of the guide to job queues.
+     */
+    @ParameterizedTest
+    @MethodSource("clusters")
+    void harmlessCrashesAreQuietAndLeaveRoomForAnUpdate(int cluster, Scenario scenario, @TempDir Path folder)
+            throws IOException {
         Manifests.apply("quota", """
                 apiVersion: v1
                 kind: ResourceQuota
@@ -65,32 +76,36 @@ class CrashedPrimaryIT {
                 spec:
                   hard: {persistentvolumeclaims: 3}
                 """, scenario, folder);
-        Standalone jobs = create(scenario, scenario.plainConfig());
+        String version = Scenario.serverVersions()
+                .get(cluster % Scenario.serverVersions().size());
+        Standalone jobs = create(scenario, scenario.config("server", scenario.image(version), Map.of()), 0);
         Claims claims = new Claims(scenario, jobs.cluster());
 
-        for (int i = 0; i < CRASHES; i++) {
+        try (PlainWriter writer = new PlainWriter(jobs)) {
             Pod old = jobs.primary();
-            try (RespConnection client = RespConnection.open(old.getStatus().getPodIP(), Door.USUAL, LIMIT)) {
-                for (int job = 0; job < 200; job++) {
-                    client.call("EVAL", "redis.call('incr', KEYS[1]) redis.call('publish', 'done', 'x')", "1", "jobs");
-                    client.call("SET", "job" + job, "result", "EX", "3600");
-                }
-                assertThat(client.call("WAIT", "1", "0")).isEqualTo(new Reply.Amount(1));
+            jobs.cluster().patch(Map.of("replicasPerShard", 1));
+            jobs.cluster().awaitState("Active", LIMIT);
+            for (int i = 0; i < CRASHES_OF_A_CLUSTER; i++) {
+                scenario.faults().kill(old);
+                jobs.replaced(Set.of(old.getMetadata().getName()));
+                writer.assertNothingLost();
+                assertQuiet(old, claims);
+                old = jobs.primary();
             }
-            scenario.faults().kill(old);
-            jobs.awaitHeirOf(old);
-            jobs.replaced(Set.of(old.getMetadata().getName()));
-            claims.awaitUnusedJudged();
-            assertThat(claims.unused("lostWrites"))
-                    .isEqualTo(Map.of(Claims.of(old).orElseThrow(), "None"));
-            assertThat(claims.condition("DataLost")).isEmpty();
-        }
 
-        Set<String> pods = jobs.cluster().podNames();
-        jobs.cluster().patch(Map.of("storage", Map.of("size", "300Mi")));
-        jobs.replaced(pods);
-        claims.awaitNoneUnused();
-        assertThat(jobs.call(jobs.host("primary"), "GET", "jobs")).isEqualTo(new Reply.Text("" + 200 * CRASHES));
+            Set<String> pods = jobs.cluster().podNames();
+            jobs.cluster().patch(Map.of("storage", Map.of("size", "300Mi")));
+            jobs.replaced(pods);
+            claims.awaitNoneUnused();
+            writer.assertNothingLost();
+        }
+    }
+
+    private static void assertQuiet(Pod crashed, Claims claims) {
+        claims.awaitUnusedJudged();
+        assertThat(claims.unused("lostWrites"))
+                .isEqualTo(Map.of(Claims.of(crashed).orElseThrow(), "None"));
+        assertThat(claims.condition("DataLost")).isEmpty();
     }
 
     @Test
@@ -116,9 +131,9 @@ class CrashedPrimaryIT {
         assertThat(claims.condition("DataLost")).isEmpty();
     }
 
-    private static Standalone create(Scenario scenario, String config) {
+    private static Standalone create(Scenario scenario, String config, int replicas) {
         Map<String, ?> fields = Map.of("storage", Map.of("size", "256Mi"));
-        Standalone jobs = Standalone.create(scenario, Door.USUAL, Backups.spec(config, 1, 1, fields));
+        Standalone jobs = Standalone.create(scenario, Door.USUAL, Backups.spec(config, 1, replicas, fields));
         jobs.settled();
         return jobs;
     }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.harness.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.harness.docs.KeptVolumePage;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The volume of a primary that has run out of sight stays, and is reported if it has writes that the cluster lacks. */
 @ScenarioTest
@@ -18,7 +20,8 @@ class LostWritesOnVolumesIT {
     private static final Duration LIMIT = Duration.ofSeconds(150);
 
     @Test
-    void aDeadNodeNeedsNoPersonAndAPartitionLeavesItsWritesOnAKeptVolume(Scenario scenario) throws IOException {
+    void aDeadNodeNeedsNoPersonAndAPartitionLeavesItsWritesOnAKeptVolume(Scenario scenario, @TempDir Path folder)
+            throws IOException, InterruptedException {
         Map<String, ?> fields = Map.of("storage", Claims.STORAGE, "failover", Map.of("silenceSeconds", 4));
         Standalone jobs = Standalone.create(scenario, Door.USUAL, Backups.spec(scenario.plainConfig(), 1, 1, fields));
         Claims claims = new Claims(scenario, jobs.cluster());
@@ -45,18 +48,18 @@ class LostWritesOnVolumesIT {
         assertThat(claims.condition("DataLost")).isEmpty();
 
         Pod cut = NodeLossIT.movePrimaryAwayFromTheOperator(jobs);
-        Path file = claims.lastFile(cut);
         machines.cut(cut.getSpec().getNodeName());
         try {
             // The primary takes writes only in the first 10 s of the partition.
-            assertThat(jobs.call(cut.getStatus().getPodIP(), "SET", "entry", "behind the partition"))
+            assertThat(jobs.call(cut.getStatus().getPodIP(), "SET", "entry", "kept"))
                     .isEqualTo(new Reply.Text("OK"));
             jobs.awaitHeirOf(cut);
         } finally {
             machines.mend(cut.getSpec().getNodeName());
         }
         jobs.replaced(Set.of(cut.getMetadata().getName()));
-        assertKept(cut, file, claims);
+        assertKept(cut, claims);
+        new KeptVolumePage(claims, claimOf(cut), folder).copyBack();
         jobs.awaitKey("primary", "before");
     }
 
@@ -93,7 +96,8 @@ class LostWritesOnVolumesIT {
         scenario.faults().kill(old);
         shop.patch(Map.of("paused", false));
 
-        assertKept(old, file, claims);
+        assertKept(old, claims);
+        assertThat(file).content(StandardCharsets.ISO_8859_1).contains("behind the partition");
         shop.awaitState("Active", LIMIT);
     }
 
@@ -120,7 +124,7 @@ class LostWritesOnVolumesIT {
         assertThat(claims.condition("DataLost")).isEmpty();
     }
 
-    private static void assertKept(Pod old, Path file, Claims claims) {
+    private static void assertKept(Pod old, Claims claims) {
         Patience.until(
                 LIMIT,
                 "the report",
@@ -130,7 +134,6 @@ class LostWritesOnVolumesIT {
                 "the advice",
                 () -> claims.condition("NeedsAttention").contains("the skipped volume " + claimOf(old)));
         assertThat(claims.hasLostOnlyWrites()).isTrue();
-        assertThat(file).content(StandardCharsets.ISO_8859_1).contains("behind the partition");
     }
 
     private static String claimOf(Pod pod) {

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.harness.week;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.harness.scenario.Claims;
 import com.gomomento.valkey.operator.harness.scenario.History;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
 import com.gomomento.valkey.operator.harness.scenario.SecretScan;
@@ -64,6 +65,11 @@ final class TenantRun implements AutoCloseable {
 
     int acknowledged() {
         return application.acknowledged();
+    }
+
+    /** Returns {@code lostWrites} for each claim that no pod uses. */
+    Map<String, String> unusedVolumes() {
+        return new Claims(tenant.scenario(), tenant.cluster()).unused("lostWrites");
     }
 
     /** Waits for the new cluster, and gives it data. */

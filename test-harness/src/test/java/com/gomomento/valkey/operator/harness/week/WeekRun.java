@@ -58,6 +58,7 @@ final class WeekRun {
             for (int day = 0; day < week.days(); day++) {
                 play(day);
             }
+            runs.forEach((i, run) -> say("cluster " + i + " is left with the unused volumes " + run.unusedVolumes()));
             restoreLastBackups();
 
             bench.audit().takeForbidden().forEach(request -> failures.add("the operator lacks a right: " + request));

@@ -58,7 +58,7 @@ class KeptVolumeIT {
         Files.writeString(appendOnlyFile(volume), "*3\r\n$3\r\nSET", StandardOpenOption.APPEND);
         Map<Path, String> before = contents(volume);
 
-        KeptVolumePage page = new KeptVolumePage(claims, claim, folder);
+        KeptVolumePage page = new KeptVolumePage(claims, claim, Scenario.SERVER_VERSION, folder);
         page.copyBack();
 
         assertThat(folder.resolve("kept.rdb"))

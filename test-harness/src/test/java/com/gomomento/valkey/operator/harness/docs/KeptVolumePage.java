@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.harness.scenario.Claims;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
-import com.gomomento.valkey.operator.harness.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Follows the page about a kept volume, for a claim on which the key {@code entry} has the value {@code kept}. */
-public record KeptVolumePage(Claims claims, String claim, Path folder) {
+/** Follows the page about a kept volume, for a claim on which the key {@code entry} has the value {@code kept}. {@code version} is that of the servers. */
+public record KeptVolumePage(Claims claims, String claim, String version, Path folder) {
 
     static final String PAGE = "docs/user/KEPT_VOLUMES.md";
 
@@ -60,7 +59,7 @@ public record KeptVolumePage(Claims claims, String claim, Path folder) {
                 .replace("default", claims.cluster().namespace())
                 .replace("journal-8c04d", claim)
                 .replace("journal", claims.cluster().name())
-                .replace("valkey:9.1.0", "valkey:" + Scenario.SERVER_VERSION);
+                .replace("valkey:9.1.0", "valkey:" + version);
     }
 
     private Reader reader() {

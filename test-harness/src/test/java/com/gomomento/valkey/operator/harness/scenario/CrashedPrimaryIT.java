@@ -58,7 +58,7 @@ class CrashedPrimaryIT {
                 LIMIT, "the report", () -> claims.condition("DataLost").contains("volume " + claim + " is kept"));
         assertThat(jobs.call(jobs.host("primary"), "GET", "entry")).isInstanceOf(Reply.Nothing.class);
         Patience.until(LIMIT, "the list", () -> claims.unused("lostWrites").equals(Map.of(claim, "Likely")));
-        new KeptVolumePage(claims, claim, folder).copyBack();
+        new KeptVolumePage(claims, claim, version, folder).copyBack();
     }
 
     /**

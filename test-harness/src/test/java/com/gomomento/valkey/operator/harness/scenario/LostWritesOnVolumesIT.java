@@ -59,7 +59,7 @@ class LostWritesOnVolumesIT {
         }
         jobs.replaced(Set.of(cut.getMetadata().getName()));
         assertKept(cut, claims);
-        new KeptVolumePage(claims, claimOf(cut), folder).copyBack();
+        new KeptVolumePage(claims, claimOf(cut), Scenario.SERVER_VERSION, folder).copyBack();
         jobs.awaitKey("primary", "before");
     }
 

@@ -205,11 +205,13 @@ public record Situation(
 
     /** True if a member's server can't start: Kubernetes refused to create its pod, or says why the pod does not start. */
     public boolean blocked(Member member) {
-        boolean refused = member.vitality() == Member.Vitality.PLANNED
-                && Optional.ofNullable(ledger().refusals().get(KubernetesAction.CreateMember.key(member.name())))
-                        .filter(Ledger.Refusal::definite)
-                        .isPresent();
-        return refused || member.blocked();
+        return refusalOfPod(member).filter(Ledger.Refusal::definite).isPresent() || member.blocked();
+    }
+
+    /** Returns why the last try to create the pod of a planned member has failed. */
+    public Optional<Ledger.Refusal> refusalOfPod(Member member) {
+        return Optional.ofNullable(ledger().refusals().get(KubernetesAction.CreateMember.key(member.name())))
+                .filter(_ -> member.vitality() == Member.Vitality.PLANNED);
     }
 
     /**

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.Quotas;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.EarlierDoubt;
 import com.gomomento.valkey.operator.core.volume.Finding;
@@ -70,7 +71,10 @@ final class LostWrites {
         }
         // A pod that can't start takes room in a quota, which the replacement of a lost pod may need.
         Optional<String> trouble = VolumeReaders.trouble(reader.get(), situation);
-        if (trouble.isEmpty() && due.stream().anyMatch(situation::blocked)) {
+        if (trouble.isEmpty()
+                && due.stream()
+                        .flatMap(member -> situation.refusalOfPod(member).stream())
+                        .anyMatch(Quotas::lackRoomForPod)) {
             trouble = reader.get().trouble().map(words -> "cannot start: " + words);
         }
         trouble.ifPresent(words ->

@@ -2,11 +2,9 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Action;
-import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
-import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Quotas;
@@ -19,6 +17,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -87,10 +86,9 @@ public final class RoomForClaims {
 
     private static boolean lacksRoom(Situation situation, boolean forLong) {
         return situation.members().values().stream().anyMatch(member -> {
-            Ledger.Refusal refusal =
-                    situation.ledger().refusals().get(KubernetesAction.CreateMember.key(member.name()));
-            if (member.vitality() == Member.Vitality.PLANNED && refusal != null) {
-                return Quotas.lackRoomForClaim(refusal) && (!forLong || Quotas.lasts(refusal));
+            Optional<Ledger.Refusal> refusal = situation.refusalOfPod(member);
+            if (refusal.isPresent()) {
+                return Quotas.lackRoomForClaim(refusal.get()) && (!forLong || Quotas.lasts(refusal.get()));
             }
             return situation
                             .cluster()

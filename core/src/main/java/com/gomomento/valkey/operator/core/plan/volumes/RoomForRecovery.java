@@ -84,9 +84,7 @@ record RoomForRecovery(Situation situation, Draft draft) {
 
     private static Stream<Ledger.Refusal> refusals(Outage outage, Situation situation) {
         return outage.members().stream()
-                .filter(member -> member.vitality() == Member.Vitality.PLANNED)
-                .flatMap(member -> Stream.ofNullable(
-                        situation.ledger().refusals().get(KubernetesAction.CreateMember.key(member.name()))))
+                .flatMap(member -> situation.refusalOfPod(member).stream())
                 .filter(Ledger.Refusal::definite);
     }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A volume goes at once only with a receipt, and a comparison of sizes tells whether any other has lost writes (S36). */
-class FindingsTest {
+class LostWritesOnVolumesTest {
 
     private static final String DOUBT = "valkey.gomomento.com/doubt";
 
@@ -39,7 +39,7 @@ class FindingsTest {
     private final SceneNode primary = scene.node(0, 0);
     private final SceneNode replica = scene.node(0, 1);
 
-    FindingsTest() {
+    LostWritesOnVolumesTest() {
         primary.offset = 5000;
         replica.offset = 5000;
         primary.history = Optional.of(new ReplicationHistory("first", "", 0, false, false, 0));
@@ -258,6 +258,21 @@ class FindingsTest {
                         UnusedVolume.Writes.UNKNOWN,
                         Optional.of(scene.now.plusSeconds(1).plus(Storage.KEEP_UNUSED))));
         assertThat(only(VolumeAction.Read.class, world.stepAfter(120))).hasSize(1);
+    }
+
+    /** A reader needs no claim of its own, and its finding may be what frees one. */
+    @ParameterizedTest
+    @CsvSource({"pods, 1", "persistentvolumeclaims, 0"})
+    void aReaderThatIsStartingGivesWayOnlyToAPodThatNeedsItsRoom(String lacking, int deleted) {
+        crash();
+        world.report(primary, Optional.of("ContainerCreating"), Optional.empty());
+        SceneNode next = scene.add(1, 2);
+        next.podExists = false;
+        next.noted = false;
+        world.refuse(
+                KubernetesAction.CreateMember.key(next.name), "exceeded quota: shop, requested: " + lacking + "=1", 1);
+
+        assertThat(only(VolumeAction.DeleteReader.class, world.step())).hasSize(deleted);
     }
 
     @Test

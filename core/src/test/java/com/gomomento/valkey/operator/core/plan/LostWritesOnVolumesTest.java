@@ -275,6 +275,16 @@ class LostWritesOnVolumesTest {
         assertThat(only(VolumeAction.DeleteReader.class, world.step())).hasSize(deleted);
     }
 
+    /** Nobody reads a skipped volume, so only a report is safe. */
+    @Test
+    void aPrimarysVolumeThatTheUserSkipsAfterTheFailoverIsReported() {
+        crash();
+        world.skip(primary);
+
+        assertThat(isReported(primary, world.step())).isTrue();
+        assertThat(VolumeNotes.standing(world.volume(primary))).isEqualTo(VolumeNotes.Standing.SKIPPED);
+    }
+
     @Test
     void anOutageOfAnotherShardEndsTheReading() {
         crash();

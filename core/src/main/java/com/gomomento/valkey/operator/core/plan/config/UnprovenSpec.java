@@ -127,7 +127,7 @@ public final class UnprovenSpec {
     }
 
     private static Stream<Volume> volumesWithData(Situation situation) {
-        return situation.cluster().volumes().own().stream()
+        return situation.volumes().own().stream()
                 .filter(volume -> VolumeNotes.has(volume, VolumeNotes.COMPLETE)
                         && VolumeNotes.standing(volume) != VolumeNotes.Standing.SKIPPED);
     }

@@ -48,7 +48,7 @@ public final class ForgetRule implements Rule.Repair {
             // A server that forgets the other end of a move closes its slots, and then misses the keys that a volume
             // has brought back.
             if (situation.cluster().moving().contains(id)
-                    && !situation.cluster().volumes().own().isEmpty()) {
+                    && !situation.volumes().own().isEmpty()) {
                 draft.waitUntil("no slots are open towards " + node);
                 return;
             }
@@ -102,7 +102,7 @@ public final class ForgetRule implements Rule.Repair {
      */
     private static boolean mayBeElectedUnseen(NodeId id, Situation situation) {
         return !situation.hasQuorum()
-                && !situation.cluster().volumes().own().isEmpty()
+                && !situation.volumes().own().isEmpty()
                 && situation
                         .lost(id)
                         .flatMap(replica -> situation.shardOf(replica).owner())

@@ -66,7 +66,7 @@ public final class ClusterNoteRule implements Rule.Repair {
         boolean skipped = situation.spec().bootstrap().isPresent()
                 && situation.formed()
                 && (!earlier.isEmpty() || draft.fill().next().isEmpty());
-        if (skipped && !situation.cluster().volumes().areInherited()) {
+        if (skipped && !situation.volumes().areInherited()) {
             draft.advise(
                     "spec.bootstrap was not used, because this cluster continues an earlier one of its name; remove the field");
         }

@@ -98,12 +98,8 @@ public final class RetireRule implements Rule.Repair {
         if (!(member.report() instanceof Reachable answer)) {
             PodView pod = member.pod().orElseThrow();
             // A kubelet mounts no claim that is being deleted, and the claim stays for as long as the pod does.
-            boolean losesClaim = situation
-                    .cluster()
-                    .volumes()
-                    .of(member)
-                    .filter(Volume::terminating)
-                    .isPresent();
+            boolean losesClaim =
+                    situation.volumes().of(member).filter(Volume::terminating).isPresent();
             return (losesClaim && pod.phase() == PodView.Phase.PENDING)
                     || pod.trouble()
                             .filter(PodView.Unschedulable.class::isInstance)

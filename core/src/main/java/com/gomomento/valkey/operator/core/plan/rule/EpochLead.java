@@ -111,7 +111,7 @@ public final class EpochLead {
      * the newer one of a replica that was elected in the other partition.
      */
     private static boolean mayEndOnItsVolume(Member owner, Situation situation) {
-        return owner.outlivesPod() && situation.cluster().volumes().existFor(owner.shard());
+        return owner.outlivesPod() && situation.volumes().existFor(owner.shard());
     }
 
     /** Returns the members that raise their epochs now; none if all is done that can be done. */

@@ -110,6 +110,6 @@ public final class FreeDiskSpace {
     }
 
     private static Optional<Volume> volume(Member member, Situation situation) {
-        return situation.cluster().volumes().of(member);
+        return situation.volumes().of(member);
     }
 }

@@ -38,7 +38,7 @@ public record ImageTrial(String name, Instant at, Outcome outcome, String words)
 
     /** Returns the newest note of this cluster. A note of an earlier cluster may be from another namespace. */
     public static Optional<ImageTrial> last(Situation situation) {
-        return situation.cluster().volumes().all().stream()
+        return situation.volumes().all().stream()
                 .map(volume -> TEXT.matcher(VolumeNotes.text(volume, ANNOTATION)))
                 .filter(Matcher::matches)
                 .filter(note -> note.group(1).equals(situation.metadata().uid()))

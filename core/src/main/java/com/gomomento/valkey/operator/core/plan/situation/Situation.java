@@ -21,6 +21,7 @@ import com.gomomento.valkey.operator.core.plan.member.BusPorts;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import com.gomomento.valkey.operator.core.plan.member.View;
+import com.gomomento.valkey.operator.core.plan.member.Volumes;
 import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.server.KeptDataShare;
 import com.gomomento.valkey.operator.core.plan.server.PodInputs;
@@ -206,6 +207,11 @@ public record Situation(
     /** True if a member's server can't start: Kubernetes refused to create its pod, or says why the pod does not start. */
     public boolean blocked(Member member) {
         return refusalOfPod(member).filter(Ledger.Refusal::definite).isPresent() || member.blocked();
+    }
+
+    /** Returns the cluster's volumes, with their users and their readers. */
+    public Volumes volumes() {
+        return cluster().volumes();
     }
 
     /** Returns why the last try to create the pod of a planned member has failed. */

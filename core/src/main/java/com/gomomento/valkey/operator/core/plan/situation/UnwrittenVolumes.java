@@ -21,10 +21,10 @@ public final class UnwrittenVolumes {
 
     /** Returns the volume for a new member, if one is waiting. An earlier attempt to create that member may have taken it already. */
     public static Optional<Volume> forMember(NodeName name, ShardId shard, Situation situation) {
-        Optional<Volume> taken = situation.cluster().volumes().own().stream()
+        Optional<Volume> taken = situation.volumes().own().stream()
                 .filter(volume -> VolumeNotes.isTakenBy(volume, name) && hasNoHistory(volume))
                 .findFirst();
-        return taken.or(() -> situation.cluster().volumes().own().stream()
+        return taken.or(() -> situation.volumes().own().stream()
                 .filter(volume -> volume.shard().equals(shard) && awaitsNextTry(volume, situation))
                 .findFirst());
     }
@@ -39,14 +39,14 @@ public final class UnwrittenVolumes {
 
     /** True if the last server on a volume has refused its directives or could not write to it. The pod says so, and later a note. */
     public static boolean isUnwritten(Volume volume, Situation situation) {
-        if (!hasNoHistory(volume) || situation.cluster().volumes().user(volume).isPresent()) {
+        if (!hasNoHistory(volume) || situation.volumes().user(volume).isPresent()) {
             return false;
         }
         String last = VolumeNotes.text(volume, VolumeNotes.MEMBER);
         return VolumeNotes.text(volume, VolumeNotes.UNWRITTEN).equals(VolumeNotes.FREE)
                 || situation.members().values().stream()
                         .anyMatch(member -> member.name().value().equals(last)
-                                && situation.cluster().volumes().of(member).equals(Optional.of(volume))
+                                && situation.volumes().of(member).equals(Optional.of(volume))
                                 && hasEndedAtItsStart(member));
     }
 

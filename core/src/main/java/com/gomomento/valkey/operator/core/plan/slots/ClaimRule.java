@@ -109,8 +109,7 @@ public final class ClaimRule implements Rule.Repair {
         }
         // Clients can write before a cluster is Active. But a restore or an import begins anew, and no client has
         // written yet.
-        if ((situation.hasBeenActive()
-                        || situation.cluster().volumes().notedSlots().intersects(free))
+        if ((situation.hasBeenActive() || situation.volumes().notedSlots().intersects(free))
                 && !Filling.replacesAllKeys(situation)) {
             tellLoss(free, situation, draft);
             draft.fill().lose(free);

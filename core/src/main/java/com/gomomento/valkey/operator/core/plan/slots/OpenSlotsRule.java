@@ -113,7 +113,7 @@ public final class OpenSlotsRule implements Rule.Repair {
     }
 
     private static boolean hasUsableVolume(Member member, Situation situation, Draft draft) {
-        return situation.cluster().volumes().own().stream()
+        return situation.volumes().own().stream()
                 .filter(volume -> volume.shard().equals(member.shard()) && !volume.terminating())
                 .map(volume -> draft.volumes()
                         .notes(volume)

@@ -42,7 +42,7 @@ final class StorageAdvice {
         Map<String, VolumeView.Drawback> all =
                 situation.cluster().kubernetes().volumes().drawbacks();
         return situation.spec().storage().stream()
-                .flatMap(storage -> situation.cluster().volumes().own().stream()
+                .flatMap(storage -> situation.volumes().own().stream()
                         .filter(volume -> all.get(volume.name()) == drawback)
                         .filter(volume -> storage.className().isEmpty()
                                 || storage.className().equals(volume.className())));

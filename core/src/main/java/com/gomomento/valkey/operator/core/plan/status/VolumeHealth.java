@@ -52,7 +52,7 @@ public final class VolumeHealth {
     static void tell(Situation situation, Draft draft) {
         StorageAdvice.tell(situation, draft);
         for (Member member : situation.members().values()) {
-            situation.cluster().volumes().of(member).ifPresent(volume -> {
+            situation.volumes().of(member).ifPresent(volume -> {
                 if (member.appendOnlyFile().filter(AppendOnlyFile::writeFailed).isPresent()) {
                     draft.because(Reason.Kind.BLOCKED, full(member, volume));
                 } else if (member.pod()
@@ -124,7 +124,7 @@ public final class VolumeHealth {
 
     /** Returns the condition {@code VolumeAtRisk}, for the worst kind of trouble. */
     static Optional<Condition> risk(Situation situation) {
-        if (situation.cluster().volumes().own().isEmpty()) {
+        if (situation.volumes().own().isEmpty()) {
             return Optional.empty();
         }
         return risk(
@@ -175,7 +175,6 @@ public final class VolumeHealth {
                 reason,
                 situation.live().stream()
                         .flatMap(member -> situation
-                                .cluster()
                                 .volumes()
                                 .of(member)
                                 .filter(volume -> member.appendOnlyFile()
@@ -204,7 +203,7 @@ public final class VolumeHealth {
 
     /** Returns the condition {@code StartedFromVolume}, while pods that have started on old volumes are less than a day old. */
     static Optional<Condition> starts(Situation situation) {
-        if (situation.cluster().volumes().own().isEmpty()) {
+        if (situation.volumes().own().isEmpty()) {
             return Optional.empty();
         }
         List<Start> starts = new ArrayList<>();

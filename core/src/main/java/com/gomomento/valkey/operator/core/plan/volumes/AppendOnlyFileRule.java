@@ -97,7 +97,7 @@ public final class AppendOnlyFileRule implements Rule.Repair {
                 closed && !Rewrites.isDue(member) ? FullSyncMemory.generous(needed, member) : needed,
                 member,
                 situation);
-        Optional<Volume> volume = situation.cluster().volumes().of(member);
+        Optional<Volume> volume = situation.volumes().of(member);
         long half = volume.map(Volume::capacityBytes).orElse(0L) / 2;
         return putOff ? Math.max(usual, half) : usual;
     }

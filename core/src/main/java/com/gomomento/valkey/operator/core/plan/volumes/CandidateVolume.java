@@ -43,8 +43,7 @@ record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Positi
         // since the election.
         Optional<Position> position = reading.flatMap(Reading::nodes)
                 .map(Reading.Nodes::position)
-                .or(() -> PrimaryEndpointSlice.correction(volume, situation))
-                .or(() -> VolumeNotes.position(volume));
+                .or(() -> LastServer.position(volume, situation));
         return new CandidateVolume(volume, reading, position, SkippedVolumes.has(volume, situation));
     }
 

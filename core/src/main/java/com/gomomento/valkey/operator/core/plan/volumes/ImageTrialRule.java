@@ -56,7 +56,7 @@ public final class ImageTrialRule implements Rule.Repair {
         if (situation.spec().paused()) {
             return;
         }
-        List<VolumeReader> pods = situation.cluster().volumes().trials();
+        List<VolumeReader> pods = situation.volumes().trials();
         for (VolumeReader pod : pods) {
             if (!pod.terminating()) {
                 Optional<ImageTrial> ended = judge(pod, situation);
@@ -94,7 +94,7 @@ public final class ImageTrialRule implements Rule.Repair {
 
     private static List<Volume> inUse(Situation situation) {
         return situation.live().stream()
-                .flatMap(member -> situation.cluster().volumes().of(member).stream())
+                .flatMap(member -> situation.volumes().of(member).stream())
                 .filter(volume -> !volume.terminating())
                 .toList();
     }
@@ -194,7 +194,7 @@ public final class ImageTrialRule implements Rule.Repair {
     /** One claim is enough. Older notes are overwritten, so that none counts again when that claim goes. */
     private static void note(ImageTrial trial, Situation situation, Draft draft) {
         Optional<Volume> first = inUse(situation).stream().findFirst();
-        situation.cluster().volumes().all().stream()
+        situation.volumes().all().stream()
                 .filter(volume -> first.equals(Optional.of(volume)) || VolumeNotes.has(volume, ImageTrial.ANNOTATION))
                 .forEach(volume -> draft.volumes()
                         .note(

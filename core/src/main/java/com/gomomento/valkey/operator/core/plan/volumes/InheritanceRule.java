@@ -52,7 +52,7 @@ public final class InheritanceRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        Volumes volumes = situation.cluster().volumes();
+        Volumes volumes = situation.volumes();
         if (volumes.areInherited() && situation.spec().bootstrap().isPresent()) {
             draft.advise(
                     "spec.bootstrap was not used, because the cluster has started from the volumes of a deleted one; remove the field, or delete the cluster and its PersistentVolumeClaims and create it again");
@@ -108,7 +108,7 @@ public final class InheritanceRule implements Rule.Repair {
 
     /** Writes the ancestry on each volume. Only volumes outlive a deleted cluster, so the next cluster learns from them which backups apply. */
     private static void noteAncestry(Situation situation, Draft draft) {
-        List<Volume> own = situation.cluster().volumes().all();
+        List<Volume> own = situation.volumes().all();
         if (!own.isEmpty() && !Filling.isNew(situation)) {
             Ancestry data = DataHistory.ancestry(situation);
             String ancestry = data.text();
@@ -167,8 +167,7 @@ public final class InheritanceRule implements Rule.Repair {
     private static Optional<String> refusal(List<Volume> left, Situation situation) {
         long clusters = Stream.concat(
                         left.stream().map(InheritanceRule::formerCluster),
-                        situation.cluster().volumes().all().stream()
-                                .map(volume -> VolumeNotes.text(volume, VolumeNotes.LEFT_BY)))
+                        situation.volumes().all().stream().map(volume -> VolumeNotes.text(volume, VolumeNotes.LEFT_BY)))
                 .distinct()
                 .filter(Predicate.not(succeeded(left)::contains))
                 .count();
@@ -192,7 +191,7 @@ public final class InheritanceRule implements Rule.Repair {
      */
     private static Optional<String> question(List<Volume> left, Situation situation) {
         ClusterMetadata cluster = situation.metadata();
-        boolean continues = !situation.cluster().volumes().all().isEmpty()
+        boolean continues = !situation.volumes().all().isEmpty()
                 || left.stream()
                         .anyMatch(volume -> VolumeNotes.has(volume, OLD_BOOTSTRAP)
                                 && VolumeNotes.text(volume, OLD_BOOTSTRAP).equals(bootstrap(situation)))

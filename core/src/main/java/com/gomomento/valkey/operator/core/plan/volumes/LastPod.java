@@ -81,7 +81,7 @@ final class LastPod {
 
     /** Returns the Kubernetes node on which a pod has last had the volume. */
     static Optional<String> machine(Volume volume, Situation situation) {
-        return Optional.ofNullable(situation.cluster().volumes().readers().get(volume.name()))
+        return Optional.ofNullable(situation.volumes().readers().get(volume.name()))
                 .flatMap(VolumeReader::machine)
                 .or(() -> text(volume, MACHINE));
     }

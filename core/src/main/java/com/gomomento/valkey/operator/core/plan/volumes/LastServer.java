@@ -209,7 +209,7 @@ final class LastServer {
     /** True if the server has left as planned with nothing of its own, and the shard's primary is still the one that had its data. */
     static boolean wasRetired(Volume volume, Situation situation) {
         String noted = VolumeNotes.text(volume, LEAVES);
-        return situation.cluster().volumes().user(volume).isEmpty()
+        return situation.volumes().user(volume).isEmpty()
                 && hasEndedAsPlanned(volume, situation)
                 && VolumeNotesRule.owner(volume, situation)
                         .map(owner -> owner.liveId().value().equals(noted) || hasOnlyFollowed(volume, owner, situation))
@@ -278,7 +278,7 @@ final class LastServer {
 
     /** Returns the member whose server has run on a volume last, while its ValkeyNode or its pod exists. */
     static Optional<Member> member(Volume volume, Situation situation) {
-        Volumes volumes = situation.cluster().volumes();
+        Volumes volumes = situation.volumes();
         return volumes.user(volume)
                 .or(() -> situation.members().values().stream()
                         .filter(member -> member.name().value().equals(VolumeNotes.text(volume, VolumeNotes.MEMBER))

@@ -110,7 +110,7 @@ final class LiveCopies {
                         && server.directives()
                                 .getOrDefault(LoadDirectives.MIN_REPLICAS, "0")
                                 .equals("0"))
-                .flatMap(member -> situation.cluster().volumes().of(member).stream())
+                .flatMap(member -> situation.volumes().of(member).stream())
                 .filter(volume -> VolumeNotes.standing(volume) != VolumeNotes.Standing.SUPERSEDED)
                 .flatMap(volume -> VolumeNotes.position(volume).stream())
                 .anyMatch(position -> position.epoch() >= epoch);
@@ -129,7 +129,7 @@ final class LiveCopies {
         Predicate<Position> ahead = position -> position.id().equals(dead.get())
                 ? !replica.wasInSync() || hasDataOfEarlierTerm(replica, situation)
                 : situation.lost(dead.get()).isEmpty() && hasSucceeded(position, dead.get(), replica);
-        return situation.cluster().volumes().own().stream()
+        return situation.volumes().own().stream()
                 .filter(volume -> VolumeNotes.position(volume).filter(ahead).isPresent())
                 .filter(volume -> VolumeNotes.has(volume, VolumeNotes.COMPLETE));
     }

@@ -42,8 +42,8 @@ final class LostWrites {
 
     /** Begins the readings, and returns the volumes whose readers must stay. Call it only while no shard has an outage. */
     static Set<String> read(Situation situation, Draft draft) {
-        return situation.cluster().volumes().own().stream()
-                .filter(volume -> situation.cluster().volumes().user(volume).isEmpty()
+        return situation.volumes().own().stream()
+                .filter(volume -> situation.volumes().user(volume).isEmpty()
                         && !volume.terminating()
                         && !SkippedVolumes.has(volume, situation)
                         && withoutReading(volume, situation).isEmpty()
@@ -91,12 +91,12 @@ final class LostWrites {
         return !pauses
                 && situation.cluster().servedSlots().equals(SlotSet.ALL)
                 && VolumeReaders.isFree(volume, situation)
-                && !situation.cluster().volumes().readers().containsKey(volume.name());
+                && !situation.volumes().readers().containsKey(volume.name());
     }
 
     /** True if a volume can't be read now, and waiting a moment will not help. */
     static boolean isOutOfReach(Volume volume, Situation situation) {
-        return situation.cluster().volumes().user(volume).isPresent() || VolumeNotes.has(volume, FAILED_READING);
+        return situation.volumes().user(volume).isPresent() || VolumeNotes.has(volume, FAILED_READING);
     }
 
     /** Returns the finding of a volume; empty if it has yet to be read, or likely has lost writes. */

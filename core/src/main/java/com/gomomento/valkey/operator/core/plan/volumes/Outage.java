@@ -49,7 +49,7 @@ record Outage(
             return List.of();
         }
         List<Outage> outages = new ArrayList<>();
-        situation.cluster().volumes().own().stream()
+        situation.volumes().own().stream()
                 .filter(volume -> mayHaveData(volume, situation))
                 .collect(Collectors.groupingBy(Volume::shard, TreeMap::new, Collectors.toList()))
                 .forEach((id, volumes) -> ofShard(id, volumes, situation).ifPresent(outages::add));
@@ -71,7 +71,7 @@ record Outage(
         if (displaced.isEmpty()) {
             return Optional.empty();
         }
-        Volumes all = situation.cluster().volumes();
+        Volumes all = situation.volumes();
         List<Member> users = members.stream()
                 .filter(member -> all.of(member).filter(displaced::contains).isPresent())
                 .toList();
@@ -99,7 +99,6 @@ record Outage(
         boolean heardOf = VolumeNotes.position(volume).isPresent();
         // A live replica's volume is no candidate. Neither is a new volume whose first server is live, or still starts.
         boolean inUse = situation
-                .cluster()
                 .volumes()
                 .user(volume)
                 .filter(user -> user.follows().isPresent()

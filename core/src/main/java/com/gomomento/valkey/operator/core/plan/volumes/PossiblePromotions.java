@@ -82,7 +82,7 @@ record PossiblePromotions(Situation situation, List<Outage> outages) {
             return true;
         }
         Set<ShardId> voters = new HashSet<>(Set.of(best.volume().shard()));
-        situation.cluster().volumes().own().stream()
+        situation.volumes().own().stream()
                 .filter(volume -> VolumeNotes.position(volume)
                         .filter(noted -> !noted.slots().isEmpty())
                         .isPresent())
@@ -131,7 +131,7 @@ record PossiblePromotions(Situation situation, List<Outage> outages) {
     }
 
     private Optional<Long> earlierEpoch(Member started) {
-        Optional<Volume> used = situation.cluster().volumes().of(started);
+        Optional<Volume> used = situation.volumes().of(started);
         return used.flatMap(volume -> VolumeNotes.number(volume, VolumeNotes.EARLIER_EPOCH));
     }
 

@@ -47,6 +47,6 @@ final class PrimaryEndpointSlice {
         return VolumeNotes.position(volume).map(Position::id).equals(Optional.of(term.primary()))
                 || situation.members().values().stream()
                         .anyMatch(member -> member.nodeId().equals(Optional.of(term.primary()))
-                                && situation.cluster().volumes().of(member).equals(Optional.of(volume)));
+                                && situation.volumes().of(member).equals(Optional.of(volume)));
     }
 }

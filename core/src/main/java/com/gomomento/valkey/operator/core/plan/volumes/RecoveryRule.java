@@ -44,7 +44,7 @@ public final class RecoveryRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        Volumes volumes = situation.cluster().volumes();
+        Volumes volumes = situation.volumes();
         if (draft.volumes().inherits()
                 || (volumes.own().isEmpty() && volumes.readers().isEmpty())) {
             return;

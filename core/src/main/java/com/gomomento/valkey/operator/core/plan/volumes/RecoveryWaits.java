@@ -49,7 +49,7 @@ record RecoveryWaits(Outage outage, Situation situation, Draft draft) {
         if (member.live()) {
             return LiveCopies.deadPrimaryOf(member, situation).isPresent() && !member.holdsCopy();
         }
-        Optional<Volume> volume = situation.cluster().volumes().of(member);
+        Optional<Volume> volume = situation.volumes().of(member);
         return !member.ended()
                 && member.pod().isPresent()
                 && volume.filter(its -> SkippedVolumes.has(its, situation)).isPresent();

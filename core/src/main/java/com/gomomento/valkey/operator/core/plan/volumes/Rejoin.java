@@ -52,7 +52,7 @@ final class Rejoin {
 
     static void advance(Member member, Outage outage, Situation situation, Draft draft) {
         Start start = member.start().orElseThrow();
-        Optional<Volume> volume = situation.cluster().volumes().of(member);
+        Optional<Volume> volume = situation.volumes().of(member);
         String words = "starting shard " + outage.shard().index() + " from volume " + start.volume() + " in pod "
                 + member.name();
         if (!member.recorded() && situation.podsCanStart()) {

@@ -53,7 +53,7 @@ public final class RetireVolumesRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        Volumes volumes = situation.cluster().volumes();
+        Volumes volumes = situation.volumes();
         situation.cluster().kubernetes().volumes().volumes().values().stream()
                 .filter(volume -> wasLeftUnused(volume, situation))
                 .forEach(volume -> draft.actIfAllowed(new VolumeAction.Delete(volume, List.of())));
@@ -76,6 +76,9 @@ public final class RetireVolumesRule implements Rule.Repair {
                 draft.waitUntil("all slots are served");
             } else if (SkippedVolumes.has(volume, situation)) {
                 blocking.add(volume);
+                if (isSkippedUnread(volume, situation, draft)) {
+                    report(volume, "", situation, draft);
+                }
                 draft.advise(
                         "the skipped volume " + volume.name()
                                 + " may have data that the cluster lacks; delete that PersistentVolumeClaim when you no longer need it");
@@ -99,6 +102,14 @@ public final class RetireVolumesRule implements Rule.Repair {
         }
         RoomForClaims.surplus(unneeded, situation, draft).forEach(volume -> delete(volume, situation, draft));
         RoomForClaims.offer(blocking, situation, draft);
+    }
+
+    /** True if a user has skipped a former primary's volume while its shard was served, so that no start has reported it. */
+    private static boolean isSkippedUnread(Volume volume, Situation situation, Draft draft) {
+        return !SkippedVolumes.isNoted(volume)
+                && !draft.volumes().notes(volume).containsKey(VolumeNotes.STANDING)
+                && VolumeNotesRule.isOutranked(volume, situation)
+                && LostWrites.of(volume, situation).isEmpty();
     }
 
     /** The target of a move has keys before it owns their slots. So only a volume that its own shard has replaced is ruled out by its slots. */
@@ -159,7 +170,7 @@ public final class RetireVolumesRule implements Rule.Repair {
         }
         Optional<Reading> files = CandidateVolume.of(volume, situation).reading();
         files.ifPresentOrElse(
-                read -> report(volume, read, situation, draft),
+                read -> report(volume, " until " + read.writtenAt(), situation, draft),
                 () -> draft.waitUntil("volume " + volume.name() + " has been read"));
         return files.isEmpty() && LostWrites.isOutOfReach(volume, situation) && !EarlierDoubt.isOpen(volume);
     }
@@ -178,7 +189,7 @@ public final class RetireVolumesRule implements Rule.Repair {
                 && unused.stream()
                         .filter(other ->
                                 other.shard().equals(shard.id()) && VolumeNotes.has(other, VolumeNotes.COMPLETE))
-                        .filter(situation.cluster().volumes().own()::contains)
+                        .filter(situation.volumes().own()::contains)
                         .max(Comparator.comparing(other ->
                                 VolumeNotes.position(other).map(Position::epoch).orElse(0L)))
                         .equals(Optional.of(volume));
@@ -206,7 +217,7 @@ public final class RetireVolumesRule implements Rule.Repair {
         return situation.spec().paused() ? Optional.empty() : Optional.of(time.end(keep));
     }
 
-    private static void report(Volume volume, Reading files, Situation situation, Draft draft) {
+    private static void report(Volume volume, String until, Situation situation, Draft draft) {
         if (Filling.replacesAllKeys(situation)) {
             // The status takes no new loss meanwhile, and a volume is reported only in the step that skips it.
             draft.waitUntil("the cluster is open to clients");
@@ -215,7 +226,7 @@ public final class RetireVolumesRule implements Rule.Repair {
             SkippedVolumes.note(volume, draft);
             draft.losses()
                     .noteWrites("shard " + volume.shard().index() + " may lack writes that pod "
-                            + VolumeNotes.text(volume, VolumeNotes.MEMBER) + " acknowledged until " + files.writtenAt()
+                            + VolumeNotes.text(volume, VolumeNotes.MEMBER) + " acknowledged" + until
                             + ", so volume " + volume.name() + " is kept");
         }
     }
@@ -264,7 +275,7 @@ public final class RetireVolumesRule implements Rule.Repair {
             return drained ? Optional.empty() : Optional.of("other shards serve all slots");
         }
         Member owner = shard.owner().get();
-        if (owner.outlivesPod() && situation.cluster().volumes().user(volume).isPresent()) {
+        if (owner.outlivesPod() && situation.volumes().user(volume).isPresent()) {
             // The pods of the primary and of this volume's server are both deleted, and both servers may still run. If
             // the primary ends first, the other server takes over, and its volume gets the newest writes. If the claim
             // had been deleted, Kubernetes would remove that volume as soon as its pod is gone.

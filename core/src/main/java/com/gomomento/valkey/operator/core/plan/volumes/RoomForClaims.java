@@ -54,7 +54,7 @@ public final class RoomForClaims {
     static List<Volume> surplus(List<Volume> unneeded, Situation situation, Draft draft) {
         List<Volume> spare = unneeded.stream()
                 .filter(volume -> Finding.rulesOutLoss(volume)
-                        && situation.cluster().volumes().user(volume).isEmpty())
+                        && situation.volumes().user(volume).isEmpty())
                 .sorted(Comparator.comparing(
                                 (Volume volume) -> Finding.of(volume).orElseThrow())
                         .thenComparing(volume -> UnusedTime.of(volume)
@@ -90,12 +90,7 @@ public final class RoomForClaims {
             if (refusal.isPresent()) {
                 return Quotas.lackRoomForClaim(refusal.get()) && (!forLong || Quotas.lasts(refusal.get()));
             }
-            return situation
-                            .cluster()
-                            .volumes()
-                            .of(member)
-                            .filter(its -> !its.bound())
-                            .isPresent()
+            return situation.volumes().of(member).filter(its -> !its.bound()).isPresent()
                     && member.pod()
                             .filter(pod -> !pod.terminating() && !situation.isRecent(pod.createdAt(), FREEING))
                             .flatMap(PodView::trouble)

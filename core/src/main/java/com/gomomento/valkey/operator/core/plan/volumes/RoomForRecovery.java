@@ -174,7 +174,7 @@ record RoomForRecovery(Situation situation, Draft draft) {
         if (outage.starting().isPresent()) {
             Member member = outage.starting().get();
             PodView pod = member.pod().orElseThrow();
-            return situation.cluster().volumes().of(member).stream()
+            return situation.volumes().of(member).stream()
                     .flatMap(volume -> pod.trouble().stream()
                             .filter(PodView.Unschedulable.class::isInstance)
                             .flatMap(trouble -> crowded(volume, trouble.message(), pod.createdAt())));

@@ -42,8 +42,8 @@ public final class SkippedPrimaryRule implements Rule.Repair {
     }
 
     private static void giveUpForgottenSuccessors(Situation situation, Draft draft) {
-        for (Volume volume : situation.cluster().volumes().all()) {
-            Optional<Member> user = situation.cluster().volumes().user(volume);
+        for (Volume volume : situation.volumes().all()) {
+            Optional<Member> user = situation.volumes().user(volume);
             if (user.isPresent() && !Outage.isStarting(user.get(), situation)) {
                 continue;
             }

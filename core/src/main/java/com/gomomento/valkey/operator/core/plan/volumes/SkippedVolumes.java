@@ -85,7 +85,7 @@ final class SkippedVolumes {
                         rest.stream().anyMatch(CandidateVolume::isOutOfReach)
                                 ? "from an older volume, if one can be read"
                                 : withoutVolumes(situation));
-        String next = situation.cluster().volumes().all().stream()
+        String next = situation.volumes().all().stream()
                 .filter(other -> other.equals(volume) || isNamed(other, situation))
                 .map(Volume::name)
                 .collect(Collectors.joining(","));

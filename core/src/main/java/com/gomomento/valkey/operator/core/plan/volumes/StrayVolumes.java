@@ -133,7 +133,7 @@ final class StrayVolumes {
     }
 
     private static List<CandidateVolume> ofOtherShards(CandidateVolume candidate, Situation situation) {
-        return situation.cluster().volumes().own().stream()
+        return situation.volumes().own().stream()
                 .filter(volume -> !volume.shard().equals(candidate.volume().shard()))
                 .map(volume -> CandidateVolume.of(volume, situation))
                 .toList();

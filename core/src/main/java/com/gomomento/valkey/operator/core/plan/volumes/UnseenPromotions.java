@@ -118,7 +118,7 @@ final class UnseenPromotions {
     private static boolean electionHasNoKnownWinner(Situation situation) {
         long heardOf = 0;
         long won = 0;
-        for (Volume volume : situation.cluster().volumes().own()) {
+        for (Volume volume : situation.volumes().own()) {
             CandidateVolume candidate = CandidateVolume.of(volume, situation);
             heardOf = Math.max(
                     heardOf, candidate.nodes().map(Reading.Nodes::currentEpoch).orElse(0L));

@@ -42,7 +42,7 @@ public final class VolumeNotesRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        for (Volume volume : situation.cluster().volumes().all()) {
+        for (Volume volume : situation.volumes().all()) {
             if (volume.terminating() || mustStayUnchanged(volume, draft)) {
                 continue;
             }
@@ -74,7 +74,7 @@ public final class VolumeNotesRule implements Rule.Repair {
 
     private static SortedMap<String, String> seen(Volume volume, Situation situation, Draft draft) {
         SortedMap<String, String> notes = new TreeMap<>(LastPod.resealed(volume, situation));
-        Optional<Member> user = situation.cluster().volumes().user(volume).filter(member -> !member.lost());
+        Optional<Member> user = situation.volumes().user(volume).filter(member -> !member.lost());
         user.ifPresent(member -> {
             notes.put(VolumeNotes.MEMBER, member.name().value());
             notes.putAll(LastPod.notes(member, situation));
@@ -118,7 +118,7 @@ public final class VolumeNotesRule implements Rule.Repair {
     /** True if the volume's server may have outlived its pod, and may still become the primary. */
     private static boolean mayBePromoted(Volume volume, Situation situation) {
         // Somebody may have deleted its primary's pod, too, and the watch has not shown that yet.
-        if (situation.cluster().volumes().user(volume).isPresent() && LastServer.isBeingDeleted(volume, situation)) {
+        if (situation.volumes().user(volume).isPresent() && LastServer.isBeingDeleted(volume, situation)) {
             return true;
         }
         // Either most primaries are out of sight and may vote for it, or its own primary is about to end.

@@ -32,7 +32,7 @@ final class VolumeReaders {
 
     /** Returns the pod that reads a volume, unless a server may have run on the volume since that pod was created. */
     static Optional<VolumeReader> current(Volume volume, Situation situation) {
-        Volumes volumes = situation.cluster().volumes();
+        Volumes volumes = situation.volumes();
         return Optional.ofNullable(volumes.readers().get(volume.name()))
                 .filter(reader -> !reader.terminating()
                         && isFree(volume, situation)
@@ -49,7 +49,7 @@ final class VolumeReaders {
     }
 
     private static Optional<Member> userWithPod(Volume volume, Situation situation) {
-        Volumes volumes = situation.cluster().volumes();
+        Volumes volumes = situation.volumes();
         return volumes.user(volume).filter(user -> user.pod().isPresent());
     }
 
@@ -61,8 +61,7 @@ final class VolumeReaders {
 
     /** True if all readings are this young, or one that has no result yet. An unused volume may have been read long before an outage. */
     static boolean haveBegunWithin(Duration time, Situation situation, Draft draft) {
-        Collection<VolumeReader> readers =
-                situation.cluster().volumes().readers().values();
+        Collection<VolumeReader> readers = situation.volumes().readers().values();
         List<VolumeReader> young = readers.stream()
                 .filter(reader -> situation.isRecent(reader.createdAt(), time))
                 .toList();
@@ -83,7 +82,7 @@ final class VolumeReaders {
     /** Keeps a current pod for each of these volumes on which no server runs, and deletes all other pods but those of {@code unused}. */
     static void keepFor(List<CandidateVolume> candidates, Set<String> unused, Situation situation, Draft draft) {
         SortedMap<String, VolumeReader> unneeded =
-                new TreeMap<>(situation.cluster().volumes().readers());
+                new TreeMap<>(situation.volumes().readers());
         unneeded.keySet().removeAll(unused);
         for (CandidateVolume candidate : candidates) {
             Volume volume = candidate.volume();

@@ -27,7 +27,7 @@ public final class VolumeSizeRule implements Rule.Change {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        Volumes volumes = situation.cluster().volumes();
+        Volumes volumes = situation.volumes();
         VolumeFit fit = situation.inputs().volumes();
         List<Volume> small = volumes.own().stream()
                 .filter(volume -> fit.isTooSmall(volume)

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.volume.Finding;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.sim.Dice;
@@ -132,7 +133,28 @@ final class Volumes {
     }
 
     Optional<String> firstGap() {
-        return cuts.keepsAway() ? Optional.of("a Kubernetes node is away") : VolumeGoal.firstGap(world.truth());
+        return cuts.keepsAway()
+                ? Optional.of("a Kubernetes node is away")
+                : VolumeGoal.firstGap(world.truth()).or(this::unread);
+    }
+
+    /** The operator repeats a reading that a fault has spoiled, so each volume that can be reached gets its finding in the end. */
+    private Optional<String> unread() {
+        return world.truth().api().list(Kind.CLAIM).stream()
+                .filter(claim -> !claim.claim()
+                                .annotations()
+                                .getOrDefault("valkey.gomomento.com/failed-reading", "")
+                                .isEmpty()
+                        && claim.claim()
+                                .annotations()
+                                .getOrDefault(Finding.ANNOTATION, "")
+                                .isEmpty()
+                        && !VolumeNotes.Standing.SKIPPED
+                                .name()
+                                .equals(claim.claim().annotations().get(VolumeNotes.STANDING))
+                        && volumes.home(claim).filter(world.machines()::isDead).isEmpty())
+                .findFirst()
+                .map(claim -> claim.key() + " has not been read");
     }
 
     /** True if the server of a claim has run out of sight, and no operator has judged its files yet. */

@@ -82,15 +82,14 @@ class CrashedPrimaryIT {
         Claims claims = new Claims(scenario, jobs.cluster());
 
         try (PlainWriter writer = new PlainWriter(jobs)) {
-            Pod old = jobs.primary();
             jobs.cluster().patch(Map.of("replicasPerShard", 1));
             jobs.cluster().awaitState("Active", LIMIT);
             for (int i = 0; i < CRASHES_OF_A_CLUSTER; i++) {
-                scenario.faults().kill(old);
+                Pod old = jobs.primary();
+                writer.betweenTwoWrites(() -> scenario.faults().kill(old));
                 jobs.replaced(Set.of(old.getMetadata().getName()));
                 writer.assertNothingLost();
                 assertQuiet(old, claims);
-                old = jobs.primary();
             }
 
             Set<String> pods = jobs.cluster().podNames();

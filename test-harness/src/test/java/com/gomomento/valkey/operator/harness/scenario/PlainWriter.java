@@ -31,11 +31,7 @@ final class PlainWriter implements AutoCloseable {
             try (RespConnection connection = target.connect(target.host("primary"))) {
                 while (!stopped) {
                     number++;
-                    if (connection.call("RPUSH", LIST, Long.toString(number)) instanceof Reply.Failure(String error)) {
-                        errors.add(error);
-                    } else {
-                        acknowledged.add(Long.toString(number));
-                    }
+                    write(connection, Long.toString(number));
                     Patience.pause(Duration.ofMillis(5));
                 }
             } catch (IOException e) {
@@ -43,6 +39,19 @@ final class PlainWriter implements AutoCloseable {
                 Patience.pause(Duration.ofMillis(20));
             }
         }
+    }
+
+    private synchronized void write(RespConnection connection, String number) throws IOException {
+        if (connection.call("RPUSH", LIST, number) instanceof Reply.Failure(String error)) {
+            errors.add(error);
+        } else {
+            acknowledged.add(number);
+        }
+    }
+
+    /** Does something while no write is under way. A primary that is killed in the middle of one may have it alone. */
+    synchronized void betweenTwoWrites(Runnable deed) {
+        deed.run();
     }
 
     /** Waits for one more write. Then checks that the primary has every acknowledged one, and that no server answered with an error. */

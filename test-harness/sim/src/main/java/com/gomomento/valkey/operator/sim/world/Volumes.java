@@ -22,6 +22,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.VolumeClaim;
 import com.gomomento.valkey.operator.sim.valkey.Disk;
 import com.gomomento.valkey.operator.sim.valkey.Persistence;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -141,20 +142,16 @@ final class Volumes {
     /** The operator repeats a reading that a fault has spoiled, so each volume that can be reached gets its finding in the end. */
     private Optional<String> unread() {
         return world.truth().api().list(Kind.CLAIM).stream()
-                .filter(claim -> !claim.claim()
-                                .annotations()
-                                .getOrDefault("valkey.gomomento.com/failed-reading", "")
-                                .isEmpty()
-                        && claim.claim()
-                                .annotations()
-                                .getOrDefault(Finding.ANNOTATION, "")
-                                .isEmpty()
-                        && !VolumeNotes.Standing.SKIPPED
-                                .name()
-                                .equals(claim.claim().annotations().get(VolumeNotes.STANDING))
+                .filter(claim -> awaitsAnotherReading(claim.claim().annotations())
                         && volumes.home(claim).filter(world.machines()::isDead).isEmpty())
                 .findFirst()
                 .map(claim -> claim.key() + " has not been read");
+    }
+
+    private static boolean awaitsAnotherReading(Map<String, String> notes) {
+        return !notes.getOrDefault("valkey.gomomento.com/failed-reading", "").isEmpty()
+                && notes.getOrDefault(Finding.ANNOTATION, "").isEmpty()
+                && !VolumeNotes.Standing.SKIPPED.name().equals(notes.get(VolumeNotes.STANDING));
     }
 
     /** True if the server of a claim has run out of sight, and no operator has judged its files yet. */

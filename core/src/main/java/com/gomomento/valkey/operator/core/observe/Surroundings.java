@@ -22,6 +22,12 @@ public record Surroundings(Map<String, Machine> machines, List<String> otherBudg
         otherBudgets = List.copyOf(otherBudgets);
     }
 
+    /** True if a Kubernetes node is known to be gone or not ready. */
+    public boolean isAway(String machine) {
+        Machine node = machines.get(machine);
+        return node == null ? !machines.isEmpty() : node.isUnready();
+    }
+
     /** Returns the Kubernetes node that a pod was placed on, if it is known. */
     public Optional<Machine> machineOf(PodView pod) {
         return pod.machine().map(machines::get);

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
@@ -21,6 +22,7 @@ import com.gomomento.valkey.operator.core.volume.UnusedVolume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -258,6 +260,24 @@ class LostWritesOnVolumesTest {
                         UnusedVolume.Writes.UNKNOWN,
                         Optional.of(scene.now.plusSeconds(1).plus(Storage.KEEP_UNUSED))));
         assertThat(only(VolumeAction.Read.class, world.stepAfter(120))).hasSize(1);
+    }
+
+    @Test
+    void aDiskThatIsTiedToAnAbsentKubernetesNodeIsTriedOnceAnHourAndWhenTheNodeIsBack() {
+        primary.machine = "lost";
+        scene.machines.put("other", new Machine(Map.of(), List.of()));
+        world.step();
+        crash();
+        for (int seconds : List.of(3600, 120)) {
+            world.away(primary);
+            world.stepAfter(21);
+            world.readers.clear();
+            assertThat(only(VolumeAction.Read.class, world.stepAfter(3000))).isEmpty();
+            if (seconds == 120) {
+                scene.machines.put("lost", new Machine(Map.of(), List.of()));
+            }
+            assertThat(only(VolumeAction.Read.class, world.stepAfter(seconds))).hasSize(1);
+        }
     }
 
     /** A reader needs no claim of its own, and its finding may be what frees one. */

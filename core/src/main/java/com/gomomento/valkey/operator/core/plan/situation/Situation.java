@@ -216,8 +216,10 @@ public record Situation(
 
     /** Returns why the last try to create the pod of a planned member has failed. */
     public Optional<Ledger.Refusal> refusalOfPod(Member member) {
-        return Optional.ofNullable(ledger().refusals().get(KubernetesAction.CreateMember.key(member.name())))
-                .filter(_ -> member.vitality() == Member.Vitality.PLANNED);
+        if (member.vitality() != Member.Vitality.PLANNED) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(ledger().refusals().get(KubernetesAction.CreateMember.key(member.name())));
     }
 
     /**

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -36,6 +37,8 @@ final class LostWrites {
             Finding.ANNOTATION, UnusedTime.ANNOTATION, FAILED_READING, EarlierDoubt.ANNOTATION, EarlierDoubt.CLEARED);
 
     private static final Duration RETRY = Duration.ofMinutes(2);
+    private static final Duration RETRY_WITHOUT_ITS_NODE = Duration.ofHours(1);
+    private static final Pattern TIED = Pattern.compile("(?i)volume('s)? node affinity");
     private static final Duration POLL = Duration.ofSeconds(2);
 
     private LostWrites() {}
@@ -85,10 +88,17 @@ final class LostWrites {
     }
 
     private static boolean mayBegin(Volume volume, Situation situation) {
-        String failedAt = VolumeNotes.text(volume, FAILED_READING).split(" ", 2)[0];
-        boolean pauses = Check.isDigits(failedAt, 15)
-                && situation.isRecent(Instant.ofEpochSecond(Long.parseLong(failedAt)), RETRY);
-        return !pauses
+        String failure = VolumeNotes.text(volume, FAILED_READING);
+        String failedAt = failure.split(" ", 2)[0];
+        // Only a disk that several Kubernetes nodes of a zone can attach may be read before its own is back.
+        Duration pause = TIED.matcher(failure).find()
+                        && LastPod.machine(volume, situation)
+                                .filter(situation.inputs().surroundings()::isAway)
+                                .isPresent()
+                ? RETRY_WITHOUT_ITS_NODE
+                : RETRY;
+        return !(Check.isDigits(failedAt, 15)
+                        && situation.isRecent(Instant.ofEpochSecond(Long.parseLong(failedAt)), pause))
                 && situation.cluster().servedSlots().equals(SlotSet.ALL)
                 && VolumeReaders.isFree(volume, situation)
                 && !situation.volumes().readers().containsKey(volume.name());

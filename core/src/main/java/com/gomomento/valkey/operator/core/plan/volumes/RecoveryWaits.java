@@ -85,11 +85,8 @@ record RecoveryWaits(Outage outage, Situation situation, Draft draft) {
                 .flatMap(candidate -> whyAwaited(candidate).stream())
                 .findFirst();
         offer.ifPresent(words -> draft.lastResort(Reason.Kind.UNSERVED, words));
-        if (offer.isPresent()) {
-            return true;
-        }
-        if (awaited.isEmpty()) {
-            return false;
+        if (offer.isPresent() || awaited.isEmpty()) {
+            return offer.isPresent();
         }
         boolean slow = awaited.stream().anyMatch(candidate -> VolumeReaders.isSlow(candidate.volume(), situation));
         return because(Optional.of(READING + (slow ? ATTACHING : "")));

@@ -49,8 +49,7 @@ final class VolumeReaders {
     }
 
     private static Optional<Member> userWithPod(Volume volume, Situation situation) {
-        Volumes volumes = situation.volumes();
-        return volumes.user(volume).filter(user -> user.pod().isPresent());
+        return situation.volumes().user(volume).filter(user -> user.pod().isPresent());
     }
 
     /** True if nothing is known that keeps a volume from being read. */

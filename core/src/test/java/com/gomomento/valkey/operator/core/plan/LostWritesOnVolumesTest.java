@@ -263,21 +263,30 @@ class LostWritesOnVolumesTest {
     }
 
     @Test
-    void aDiskThatIsTiedToAnAbsentKubernetesNodeIsTriedOnceAnHourAndWhenTheNodeIsBack() {
+    void aDiskThatIsTiedToAnAbsentKubernetesNodeIsTriedOnceAnHour() {
+        failToReadATiedDisk();
+
+        assertThat(only(VolumeAction.Read.class, world.stepAfter(3600))).hasSize(1);
+    }
+
+    @Test
+    void aTiedDiskIsReadSoonAfterItsKubernetesNodeIsBack() {
+        failToReadATiedDisk();
+
+        scene.machines.put("lost", new Machine(Map.of(), List.of()));
+
+        assertThat(only(VolumeAction.Read.class, world.stepAfter(120))).hasSize(1);
+    }
+
+    private void failToReadATiedDisk() {
         primary.machine = "lost";
         scene.machines.put("other", new Machine(Map.of(), List.of()));
         world.step();
         crash();
-        for (int seconds : List.of(3600, 120)) {
-            world.away(primary);
-            world.stepAfter(21);
-            world.readers.clear();
-            assertThat(only(VolumeAction.Read.class, world.stepAfter(3000))).isEmpty();
-            if (seconds == 120) {
-                scene.machines.put("lost", new Machine(Map.of(), List.of()));
-            }
-            assertThat(only(VolumeAction.Read.class, world.stepAfter(seconds))).hasSize(1);
-        }
+        world.away(primary);
+        world.stepAfter(21);
+        world.readers.clear();
+        assertThat(only(VolumeAction.Read.class, world.stepAfter(3000))).isEmpty();
     }
 
     /** A reader needs no claim of its own, and its finding may be what frees one. */

@@ -20,6 +20,10 @@ public record KeptVolumePage(Claims claims, String claim, String version, Path f
         for (Pages.Block step : steps.subList(0, steps.size() - 1)) {
             follow(step);
         }
+        String read = "kubectl valkey cli " + claims.cluster().name() + " -n "
+                + claims.cluster().namespace() + " -- GET entry:kept";
+        assertThat(reader().run(steps.getLast(), List.of(read + " | grep -x kept"), ""))
+                .isEmpty();
     }
 
     /** Deletes the claim, and acknowledges the loss with the command in its message. */

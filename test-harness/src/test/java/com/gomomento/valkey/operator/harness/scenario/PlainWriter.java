@@ -42,11 +42,21 @@ final class PlainWriter implements AutoCloseable {
     }
 
     private synchronized void write(RespConnection connection, String number) throws IOException {
-        if (connection.call("RPUSH", LIST, number) instanceof Reply.Failure(String error)) {
-            errors.add(error);
-        } else {
+        // Servers write these two to their files in another form than they send them to their replicas.
+        succeeds(
+                connection.call("EVAL", "redis.call('incr', KEYS[1]) redis.call('publish', 'done', 'x')", "1", "jobs"));
+        succeeds(connection.call("SET", "result", number, "EX", "3600"));
+        if (succeeds(connection.call("RPUSH", LIST, number))) {
             acknowledged.add(number);
         }
+    }
+
+    private boolean succeeds(Reply reply) {
+        if (reply instanceof Reply.Failure(String error)) {
+            errors.add(error);
+            return false;
+        }
+        return true;
     }
 
     /** Does something while no write is under way. A primary that is killed in the middle of one may have it alone. */

@@ -49,14 +49,18 @@ record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Positi
 
     /** Returns how complete the data is; empty if the volume was not read. The empty volume of a primary that never had a write is complete. */
     Optional<Reading.State> state() {
-        // A disk that was wiped, or restored without its data, has no file at all, and its claim still says that it was
-        // complete. If it counted as complete, it could outrank the volume of a replica. The shard would then start
+        // If a wiped disk counted as complete, it could outrank the volume of a replica. The shard would then start
         // empty, and nothing would report the loss.
         return reading.map(files -> files.state() == Reading.State.BLANK
                         && VolumeNotes.has(volume, VolumeNotes.COMPLETE)
-                        && !files.writtenAt().equals(Instant.EPOCH)
+                        && !hasLostItsFiles(files)
                 ? Reading.State.COMPLETE
                 : files.state());
+    }
+
+    /** True if there is no append-only file at all. A local disk was wiped, or a backup tool has restored the claim without its data. */
+    private static boolean hasLostItsFiles(Reading files) {
+        return files.writtenAt().equals(Instant.EPOCH);
     }
 
     /** True if it was read, and never had data. */

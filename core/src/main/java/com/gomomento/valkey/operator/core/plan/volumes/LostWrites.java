@@ -88,20 +88,24 @@ final class LostWrites {
     }
 
     private static boolean mayBegin(Volume volume, Situation situation) {
-        String failure = VolumeNotes.text(volume, FAILED_READING);
-        String failedAt = failure.split(" ", 2)[0];
-        // Only a disk that several Kubernetes nodes of a zone can attach may be read before its own is back.
-        Duration pause = TIED.matcher(failure).find()
-                        && LastPod.machine(volume, situation)
-                                .filter(situation.inputs().surroundings()::isAway)
-                                .isPresent()
-                ? RETRY_WITHOUT_ITS_NODE
-                : RETRY;
-        return !(Check.isDigits(failedAt, 15)
-                        && situation.isRecent(Instant.ofEpochSecond(Long.parseLong(failedAt)), pause))
+        return !hasJustFailed(volume, situation)
                 && situation.cluster().servedSlots().equals(SlotSet.ALL)
                 && VolumeReaders.isFree(volume, situation)
                 && !situation.volumes().readers().containsKey(volume.name());
+    }
+
+    private static boolean hasJustFailed(Volume volume, Situation situation) {
+        String failure = VolumeNotes.text(volume, FAILED_READING);
+        String failedAt = failure.split(" ", 2)[0];
+        // Only a disk that several Kubernetes nodes of a zone can attach may be read before its own is back.
+        boolean awaitsItsNode = TIED.matcher(failure).find()
+                && LastPod.machine(volume, situation)
+                        .filter(situation.inputs().surroundings()::isAway)
+                        .isPresent();
+        return Check.isDigits(failedAt, 15)
+                && situation.isRecent(
+                        Instant.ofEpochSecond(Long.parseLong(failedAt)),
+                        awaitsItsNode ? RETRY_WITHOUT_ITS_NODE : RETRY);
     }
 
     /** True if a volume can't be read now, and waiting a moment will not help. */

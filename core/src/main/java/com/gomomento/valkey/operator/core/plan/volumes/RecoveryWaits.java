@@ -84,9 +84,12 @@ record RecoveryWaits(Outage outage, Situation situation, Draft draft) {
         Optional<String> offer = awaited.stream()
                 .flatMap(candidate -> whyAwaited(candidate).stream())
                 .findFirst();
-        offer.ifPresent(words -> draft.lastResort(Reason.Kind.UNSERVED, words));
-        if (offer.isPresent() || awaited.isEmpty()) {
-            return offer.isPresent();
+        if (offer.isPresent()) {
+            draft.lastResort(Reason.Kind.UNSERVED, offer.get());
+            return true;
+        }
+        if (awaited.isEmpty()) {
+            return false;
         }
         boolean slow = awaited.stream().anyMatch(candidate -> VolumeReaders.isSlow(candidate.volume(), situation));
         return because(Optional.of(READING + (slow ? ATTACHING : "")));

@@ -72,9 +72,10 @@ public final class RetireVolumesRule implements Rule.Repair {
         List<Volume> blocking = new ArrayList<>();
         for (Volume volume : unused) {
             Optional<Instant> end = Optional.empty();
+            boolean skipped = SkippedVolumes.has(volume, situation);
             if (draft.volumes().recovers()) {
                 draft.waitUntil("all slots are served");
-            } else if (SkippedVolumes.has(volume, situation)) {
+            } else if (skipped) {
                 blocking.add(volume);
                 if (isSkippedUnread(volume, situation, draft)) {
                     report(volume, "", situation, draft);
@@ -97,7 +98,7 @@ public final class RetireVolumesRule implements Rule.Repair {
                 blocking.add(volume);
             }
             if (!VolumeNotesRule.mustStayUnchanged(volume, draft)) {
-                draft.volumes().keep(UnusedVolume.of(volume, SkippedVolumes.has(volume, situation), end));
+                draft.volumes().keep(UnusedVolume.of(volume, skipped, end));
             }
         }
         RoomForClaims.surplus(unneeded, situation, draft).forEach(volume -> delete(volume, situation, draft));

@@ -62,7 +62,7 @@ final class SkippedVolumes {
     /** Returns the fingerprint of the annotation if it names a volume. A live server's volume notes it in {@link VolumeNotes#OUTLIVED_SKIP}. */
     static String request(Volume volume, Situation situation) {
         String value = value(situation);
-        return !value.isEmpty() && names(value).contains(volume.name())
+        return value.contains(volume.name()) && names(value).contains(volume.name())
                 ? Fingerprint.of(value).hex()
                 : "";
     }

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.volume.Finding;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.sim.Dice;
@@ -22,7 +21,6 @@ import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.VolumeClaim;
 import com.gomomento.valkey.operator.sim.valkey.Disk;
 import com.gomomento.valkey.operator.sim.valkey.Persistence;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -142,21 +140,20 @@ final class Volumes {
     /** The operator repeats a reading that a fault has spoiled, so each volume that can be reached gets its finding in the end. */
     private Optional<String> unread() {
         return world.truth().api().list(Kind.CLAIM).stream()
-                .filter(claim -> awaitsAnotherReading(claim.claim().annotations())
+                .filter(claim -> isUnjudged(claim.claim(), "failed-reading")
                         && volumes.home(claim).filter(world.machines()::isDead).isEmpty())
                 .findFirst()
                 .map(claim -> claim.key() + " has not been read");
     }
 
-    private static boolean awaitsAnotherReading(Map<String, String> notes) {
-        return !notes.getOrDefault("valkey.gomomento.com/failed-reading", "").isEmpty()
-                && notes.getOrDefault(Finding.ANNOTATION, "").isEmpty()
-                && !VolumeNotes.Standing.SKIPPED.name().equals(notes.get(VolumeNotes.STANDING));
-    }
-
     /** True if the server of a claim has run out of sight, and no operator has judged its files yet. */
     static boolean awaitsReading(VolumeClaim claim) {
-        return !note(claim, "out-of-sight").isEmpty()
+        return isUnjudged(claim, "out-of-sight");
+    }
+
+    /** True if a claim has this note, and neither a finding nor a user's decision. */
+    private static boolean isUnjudged(VolumeClaim claim, String name) {
+        return !note(claim, name).isEmpty()
                 && note(claim, "finding").isEmpty()
                 && !note(claim, "standing").equals(VolumeNotes.Standing.SKIPPED.name());
     }

@@ -38,7 +38,7 @@
     <fabric8.version>7.9.0</fabric8.version>
     <jackson.version>2.21.8</jackson.version>
     <aws.version>2.59.7</aws.version>
-    <zstd.version>1.5.7-9</zstd.version>
+    <zstd.version>1.5.7-28</zstd.version>
     <glide.version>2.3.1</glide.version>
     <!-- Without a classifier, GLIDE has the native code of all systems. The image names its own, which saves 30 MB. -->
     <glide.classifier/>

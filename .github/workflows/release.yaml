@@ -61,13 +61,13 @@ jobs:
       - run: ./dev release "$IMAGE"
         env:
           VALKEY_OPERATOR_RELEASE_URL: ${{ github.server_url }}/${{ github.repository }}/releases/download/${{ github.ref_name }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: dist
           path: dist
           if-no-files-found: error
       - run: ./dev docs --build
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: target/manual
 
@@ -83,7 +83,7 @@ jobs:
       IMAGE: ${{ needs.name.outputs.image }}
       GH_TOKEN: ${{ github.token }}
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           name: dist
       - run: sha256sum --check SHA256SUMS
@@ -116,5 +116,5 @@ jobs:
       name: github-pages
       url: ${{ steps.pages.outputs.page_url }}
     steps:
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5
         id: pages

@@ -53,7 +53,7 @@ jobs:
           TIER: ${{ inputs.tier || 'all' }}
       - name: Keep the test reports
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports
           path: |

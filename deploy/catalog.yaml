@@ -1,4 +1,4 @@
-# What an administrator installs once, so that a team needs only a ValkeyCluster: the tested versions of Valkey, a default
+# What an administrator installs once, so that a team needs only a ValkeyCluster: the newest patch releases of Valkey, a default
 # ValkeyConfig, and the roles. Apply it after the CRDs. An upgrade of the operator does not apply it.
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyImage
@@ -6,8 +6,8 @@ metadata:
   name: valkey-9.1
 spec:
   repository: docker.io/valkey/valkey
-  tag: "9.1.0"
-  version: "9.1.0"
+  tag: "9.1.2"
+  version: "9.1.2"
 ---
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyImage
@@ -15,8 +15,8 @@ metadata:
   name: valkey-8.1
 spec:
   repository: docker.io/valkey/valkey
-  tag: "8.1.1"
-  version: "8.1.1"
+  tag: "8.1.9"
+  version: "8.1.9"
 ---
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyConfig
@@ -92,8 +92,8 @@ spec:
     - {name: all, access: allow}
     - {name: admin, access: deny}
   commands:
+    - {name: script|debug, access: deny}
     - {name: client|list, access: allow}
-    - {name: client|no-evict, access: allow}
     - {name: client|unblock, access: allow}
     - {name: lastsave, access: allow}
     - {name: latency, access: allow}

@@ -17,6 +17,7 @@ spec:
         resources: [pods, pods/resize, persistentvolumeclaims, services, configmaps, secrets, events]
       - {apiGroups: [discovery.k8s.io], apiVersions: ["*"], operations: [CREATE, UPDATE, DELETE], resources: [endpointslices]}
       - {apiGroups: [policy], apiVersions: ["*"], operations: [CREATE, UPDATE, DELETE], resources: [poddisruptionbudgets]}
+      - {apiGroups: [networking.k8s.io], apiVersions: ["*"], operations: [CREATE, UPDATE, DELETE], resources: [networkpolicies]}
       - {apiGroups: [valkey.gomomento.com], apiVersions: ["*"], operations: [UPDATE], resources: [valkeyclusters]}
       # RBAC limits all other writes of Leases to one name.
       - {apiGroups: [coordination.k8s.io], apiVersions: ["*"], operations: [CREATE], resources: [leases]}
@@ -55,9 +56,10 @@ spec:
     - {name: containerContexts, expression: "variables.containers.map(container, container.?securityContext.orValue({}))"}
     - {name: allContexts, expression: "variables.containerContexts + [variables.podContext]"}
     - {name: volumes, expression: "object.spec.?volumes.orValue([])"}
-    # The webhooks of EKS, AKS, Istio and Linkerd add tokens with these audiences. The API server does not accept such tokens.
+    # The webhooks of EKS, AKS and Linkerd add tokens with these audiences. The API server does not accept such tokens.
+    # Istio's 'istio-ca' is left out, because its guide for kOps has the API server accept that audience.
     - name: tokenAudiences
-      expression: "['sts.amazonaws.com', 'pods.eks.amazonaws.com', 'api://AzureADTokenExchange', 'istio-ca', 'identity.l5d.io']"
+      expression: "['sts.amazonaws.com', 'pods.eks.amazonaws.com', 'api://AzureADTokenExchange', 'identity.l5d.io']"
 
   # The operator creates a pod again with other ids if a refusal names runAsUser, runAsGroup or fsGroup. So no message names them.
   validations:
@@ -116,6 +118,12 @@ spec:
         variables.resource != 'poddisruptionbudgets' || variables.deletes
         || object.spec.?selector.?matchLabels[?'app.kubernetes.io/managed-by'].orValue('') == 'valkey-operator'
         || variables.updates && object.spec.?selector.orValue({}) == oldObject.spec.?selector.orValue({})
+
+    - message: "policy-selector: a NetworkPolicy of the operator may select only the operator's pods"
+      reason: Forbidden
+      expression: >-
+        variables.resource != 'networkpolicies' || variables.deletes
+        || object.spec.?podSelector.?matchLabels[?'app.kubernetes.io/managed-by'].orValue('') == 'valkey-operator'
 
     # The operator recognizes this rule by its name, and replaces a pod whose image a mutating webhook would change.
     - message: "pod-images: the operator may not change the images of an existing pod"

@@ -113,6 +113,10 @@ rules:
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, list, watch, create, patch]
+  # Closes the cluster bus to other pods. Without these rights, it stays open, and the cluster's status says so.
+  - apiGroups: [networking.k8s.io]
+    resources: [networkpolicies]
+    verbs: [get, list, watch, create, patch, delete]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -263,8 +267,8 @@ data:
   # The proxy through which movers reach S3, and the hosts that they reach without it.
   # moverProxy: http://proxy.example.com:3128
   # moverNoProxy: .svc,.cluster.local
-  # Whether a mover without credentials may use the role of its Kubernetes node: fallback or never.
-  # moverNodeRole: fallback
+  # Whether a mover without credentials may use the role of its Kubernetes node: never or fallback.
+  # moverNodeRole: never
   # What carries the operator's commands to the servers: socket or glide.
   # transport: socket
 ---

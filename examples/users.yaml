@@ -27,3 +27,5 @@ spec:
       passwordHashes: [9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08]
       permissions:
         - roleRef: exporter
+    - username: default
+      enabled: false

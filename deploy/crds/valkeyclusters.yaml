@@ -92,6 +92,9 @@ spec:
                 - rule: "!has(self.password) || !has(self.acl) || self.acl.all(user, user.username != 'default')"
                   fieldPath: .password
                   message: password is for the user default, but acl has that user, too; remove one of them
+                - rule: "!has(self.authentication) || self.authentication != 'None' || !has(self.password) && (!has(self.acl) || size(self.acl) == 0)"
+                  fieldPath: .authentication
+                  message: authentication cannot be None while password or acl names a user; remove authentication to close the cluster
               properties:
                 configRef:
                   type: string
@@ -156,11 +159,19 @@ spec:
                   # As in a ValkeyConfig, the ValidatingAdmissionPolicy in operator.yaml checks the values.
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
+                authentication:
+                  type: string
+                  description: >-
+                    With None, everybody who can reach the cluster may run every command. With Required, a cluster without users gets a
+                    generated password. If it is not set, a new cluster gets that password unless its ValkeyConfig has None, and a
+                    cluster that already runs open stays open. A cluster that has users is never open.
+                  enum: [Required, None]
                 password:
                   type: object
                   description: >-
                     Gives the user default a password and the rights of an application, as requirepass does. With {}, the operator
-                    generates the password. The Secret {cluster}-app then has the address, the password and a URI with both.
+                    generates the password, as it does for a cluster without any user. The Secret {cluster}-app has the address, the
+                    password and a URI with both. If the field is removed, the password stays.
                   properties:
                     secretRef:
                       type: object
@@ -190,8 +201,8 @@ spec:
                 acl:
                   type: array
                   description: >-
-                    Client users. Without any user and without password, everybody who can reach the cluster may do everything.
-                    Otherwise the user named default is off unless it is listed or password is set. Up to 256 items.
+                    Client users. The user named default is off unless it is listed, password is set, or the cluster had a password
+                    before. Up to 256 items.
                   maxItems: 256
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [username]
@@ -832,6 +843,13 @@ spec:
                     With None, the cluster has no PodDisruptionBudget, so a drain may evict the only copy of a shard. If it is not set,
                     it is Managed.
                   enum: [Managed, None]
+                networkPolicy:
+                  type: string
+                  description: >-
+                    With Managed, a sharded cluster with a password and without TLS gets a NetworkPolicy that admits only its own pods
+                    and the operator to the cluster bus. It does not get one while other policies may select its pods. If it is not set,
+                    it is Managed, except in a cluster that an earlier release of the operator has created.
+                  enum: [Managed, None]
                 priorityClassName:
                   type: string
                   description: >-
@@ -1319,7 +1337,7 @@ spec:
                           maximum: 86400
                 failover:
                   type: object
-                  description: How soon a primary that has fallen silent is given up. A change takes effect at once, and replaces no pod.
+                  description: How soon a silent or blocked primary is given up. A change takes effect at once, and replaces no pod.
                   properties:
                     onNodeLoss:
                       type: string
@@ -1339,6 +1357,15 @@ spec:
                         a replica, and 4 elsewhere. A crash or a deleted pod does not wait for it. From 2 to 30. Example: 10
                       minimum: 2
                       maximum: 30
+                    busySeconds:
+                      type: integer
+                      format: int32
+                      description: >-
+                        How long a script or a function may block a server before the operator ends it. One that has written ends only
+                        with its server, so the operator then replaces the pod if a replica or a volume has the data. With 0, no script
+                        is ended. From 0 to 86400. Default: 60. Example: 300
+                      minimum: 0
+                      maximum: 86400
                 mover:
                   type: object
                   description: The pod that runs a backup, a restore or an import. A change applies to the next such pod.

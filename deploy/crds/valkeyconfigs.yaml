@@ -59,6 +59,12 @@ spec:
                     Name of a ValkeyImage. Required here or in a base. Up to 253 characters. Example: valkey-9-1
                   minLength: 1
                   maxLength: 253
+                authentication:
+                  type: string
+                  description: >-
+                    With None, a new cluster without users is open to everybody who can reach it, unless it has its own authentication. It
+                    counts only when a cluster is created. If it is not set here or in a base, it is Required.
+                  enum: [Required, None]
                 namespaceSelector:
                   type: object
                   description: >-

@@ -19,6 +19,7 @@ watchNamespace: ""
 confinement: false
 catalog:
   enabled: false
+  images: {}
 moverImage: ""
 moverProxy: ""
 moverNoProxy: ""

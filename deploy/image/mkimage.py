@@ -31,7 +31,7 @@ def main() -> None:
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--out", required=True, help="the archive to write")
-    parser.add_argument("--name", required=True, help="the image's name, as in docker.io/valkey/valkey:9.1.0")
+    parser.add_argument("--name", required=True, help="the image's name, as in docker.io/valkey/valkey:9.1.2")
     parser.add_argument("--layer", required=True, action="append", help="a folder; may be given several times")
     parser.add_argument("--time", required=True, type=int, help="the time of every file, in seconds since 1970")
     parser.add_argument("--env", default=[], action="append", help="NAME=VALUE")

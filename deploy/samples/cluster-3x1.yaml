@@ -6,8 +6,8 @@ metadata:
   name: valkey-9-1
 spec:
   repository: docker.io/valkey/valkey
-  tag: "9.1.0"
-  version: "9.1.0"
+  tag: "9.1.2"
+  version: "9.1.2"
 ---
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyConfig

@@ -108,18 +108,18 @@ spec:
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyImage
 metadata:
-  name: workers-9-1-0   # To upgrade, you register a second ValkeyImage.
+  name: workers-9-1-2   # To upgrade, you register a second ValkeyImage.
 spec:
   repository: docker.io/valkey/valkey
-  tag: "9.1.0"
-  version: "9.1.0"
+  tag: "9.1.2"
+  version: "9.1.2"
 ---
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyConfig
 metadata:
   name: workers-jobs   # A change of a ValkeyConfig reaches every cluster that uses it, so this cluster has its own.
 spec:
-  imageRef: workers-9-1-0
+  imageRef: workers-9-1-2
   resources:                  # For each pod, as request and as limit.
     cpu: 500m
     memory: 1Gi               # Data may use 70 % of this. The rest is for connections and for full syncs.

@@ -3,18 +3,18 @@
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyImage
 metadata:
-  name: valkey-9-1-0          # Name it after the version. To upgrade, you register a second ValkeyImage.
+  name: valkey-9-1-2          # Name it after the version. To upgrade, you register a second ValkeyImage.
 spec:
   repository: docker.io/valkey/valkey
-  tag: "9.1.0"
-  version: "9.1.0"            # The version of valkey-server in that image.
+  tag: "9.1.2"
+  version: "9.1.2"            # The version of valkey-server in that image.
 ---
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyConfig
 metadata:
   name: orders                # A change of a ValkeyConfig reaches every cluster that uses it, so this cluster has its own.
 spec:
-  imageRef: valkey-9-1-0
+  imageRef: valkey-9-1-2
   resources:                  # For each pod, as request and as limit.
     cpu: 500m
     memory: 1Gi               # Data may use 70 % of this. The rest is for connections and for full syncs.

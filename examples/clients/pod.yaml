@@ -8,8 +8,8 @@ spec:
   restartPolicy: Never
   containers:
     - name: app
-      image: docker.io/valkey/valkey:9.1.0 # Replace the image and the command with your own.
-      command: [valkey-cli, -c, -u, $(VALKEY_URL), set, "app:greeting", hello]
+      image: docker.io/valkey/valkey:9.1.2 # Replace the image and the command with your own.
+      command: [sh, -c, 'REDISCLI_AUTH=`cat $VALKEY_LOGIN/password` valkey-cli -c -u $VALKEY_URL set app:greeting hello']
       envFrom:
         - configMapRef: {name: sample-connection}
       env:
@@ -24,4 +24,4 @@ spec:
     - name: valkey
       configMap: {name: sample-connection}
     - name: login
-      secret: {secretName: app-login, optional: true}
+      secret: {secretName: sample-app}

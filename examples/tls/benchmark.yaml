@@ -1,4 +1,4 @@
-# Runs valkey-benchmark against the cluster of cluster.yaml. Like any client, it needs only the CA.
+# Runs valkey-benchmark against the cluster of cluster.yaml. Like any client, it needs only the CA and the password.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -11,9 +11,13 @@ spec:
       restartPolicy: Never
       containers:
         - name: benchmark
-          image: docker.io/valkey/valkey:9.1.0
+          image: docker.io/valkey/valkey:9.1.2
           command: [valkey-benchmark, -h, secure.default.svc.cluster.local, --cluster, --tls, --cacert, /tls/ca.crt]
-          args: [-t, "set,get", -n, "10000", --csv]
+          args: [-a, $(PASSWORD), -t, "set,get", -n, "10000", --csv]
+          env:
+            - name: PASSWORD
+              valueFrom:
+                secretKeyRef: {name: secure-app, key: password}
           volumeMounts:
             - {name: ca, mountPath: /tls}
       volumes:

@@ -122,6 +122,10 @@ def commands(pod: dict) -> collections.Counter[str]:
 def apply_samples():
     """The sample cluster, with the image and the config, both of the cluster's scope, that others can use, too."""
     kubectl("apply", "-f", os.path.join(REPOSITORY, "deploy/samples/cluster-3x1.yaml"))
+    # The benchmarks use commands that an application may not.
+    for name in "valkeyconfig/small", "valkeycluster/sample":
+        kubectl("patch", "-n", "default", name, "--type=merge", "-p", '{"spec": {"authentication": "None"}}')
+    kubectl("wait", "-n", "default", "secret/sample-app", "--for=delete", "--timeout=180s")
 
 
 def enter_network():

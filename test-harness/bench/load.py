@@ -210,7 +210,7 @@ def send(pods, number):
             os.kill(pid, number)
 
 
-def apply_config(directive, cores=CORES, version="9.1.0", memory="256Mi"):
+def apply_config(directive, cores=CORES, version="9.1.2", memory="256Mi"):
     kubectl("apply", "-f", "-", stdin=f"""
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyImage
@@ -222,6 +222,7 @@ kind: ValkeyConfig
 metadata: {{name: {NAMESPACE}}}
 spec:
   imageRef: {NAMESPACE}
+  authentication: None
   resources: {{cpu: {cores}, memory: {memory}}}
   valkey: {{{directive}}}
 """)

@@ -329,7 +329,7 @@ class Servers:
                 return b"+PONG\r\n"
             case "function|list":
                 return array([])
-            case "auth" | "client|kill" | "client|setinfo":
+            case "auth" | "client|kill" | "client|no-evict" | "client|setinfo":
                 pass
             case _:
                 return f"-ERR the model has no command {name}\r\n".encode()

@@ -69,6 +69,12 @@ class Catalog(unittest.TestCase):
         self.assertEqual({"keep"}, {item["metadata"]["annotations"]["helm.sh/resource-policy"] for item in added.values()})
         self.assertEqual("true", added["ValkeyConfig/default"]["metadata"]["annotations"]["valkey.gomomento.com/default"])
 
+    def test_a_value_names_a_newer_patch_release(self) -> None:
+        images = {"valkey-9.1": {"version": "9.1.7"}, "valkey-8.1": {"repository": "example.com/valkey"}}
+        rendered = render({"catalog": {"enabled": True, "images": images}})
+        self.assertEqual({"repository": "docker.io/valkey/valkey", "tag": "9.1.7", "version": "9.1.7"}, rendered["ValkeyImage/valkey-9.1"]["spec"])
+        self.assertEqual(self.MANIFEST["ValkeyImage/valkey-8.1"]["spec"] | images["valkey-8.1"], rendered["ValkeyImage/valkey-8.1"]["spec"])
+
     def test_its_roles_are_those_of_the_sample(self) -> None:
         """Users apply both files, so neither may undo the other."""
         roles = objects((DEPLOY / "samples/role.yaml").read_text())

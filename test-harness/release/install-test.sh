@@ -40,7 +40,7 @@ scales_to 3
 
 echo "== A primary dies"
 primary=$(kubectl get pods -l valkey.gomomento.com/role=primary -o jsonpath='{.items[0].metadata.name}')
-kubectl exec "$primary" -- valkey-cli shutdown nosave now || true # the container ends under it
+kubectl exec "$primary" -- kill -TERM 1 || true # the container ends under it
 kubectl wait "valkeynode/$primary" --for=delete --timeout=300s
 scales_to 3
 
@@ -48,7 +48,7 @@ echo "== The columns of v0.6"
 kubectl apply -f dist/crds-v06-columns.yaml
 sleep 2 # the API server takes up a CRD a moment later
 [ "$(kubectl get valkeyclusters | xargs)" = "NAME CONFIG SHARDS REPLICAS STATE sample small 3 1 Active" ]
-kubectl get valkeynodes | grep -cE '^sample-\S+ +sample +\S+:9.1.0 +Active$'
+kubectl get valkeynodes | grep -cE '^sample-\S+ +sample +\S+:9.1.2 +Active$'
 kubectl delete -f dist/operator.yaml
 
 echo "== The health check for Argo CD"

@@ -21,6 +21,8 @@ case $* in
     *"get valkeybackups"*) cat backups ;;
     *"get deployments --all-namespaces"*) cat all-deployments ;;
     *"get deployments"*) cat deployments ;;
+    *"get secret"*) cat password ;;
+    *"cat >/dev/shm/"*) cat >handed ;;
     *"get leases"*) echo valkey-operator-abc ;;
     *"get persistentvolumeclaims"*) cat claims ;;
     *"get pod/"*) sed "s/TOKEN/$(grep -o 'list-backups=[0-9]*' calls | tail -1 | cut -d= -f2)/" pod ;;
@@ -284,6 +286,17 @@ class Plugin(unittest.TestCase):
         for words, asks in (("--user", "shop", "ping"), True), (("--user", "shop", "--pass", "secret"), False), (("ping",), False):
             self.run_plugin("cli", "orders", "--", *words)
             self.assertEqual(asks, "--askpass" in (self.folder / "calls").read_text().splitlines()[-1])
+
+    def test_cli_logs_in_by_itself_and_asks_only_if_it_may_not_read_the_secret(self) -> None:
+        self.given({}, {"binding": {"name": "orders-app"}, "nodes": [{"name": "orders-f0000", "ready": True}]})
+        self.run_plugin("cli", "orders", "--", "ping")
+        self.assertTrue((self.folder / "calls").read_text().endswith("valkey-cli -c --askpass ping\n"))
+        (self.folder / "password").write_text("c2Vzw6RtZQ==")
+        self.run_plugin("cli", "orders", "--", "ping")
+        self.assertEqual("sesäme", (self.folder / "handed").read_text())
+        calls = (self.folder / "calls").read_text()
+        self.assertTrue(calls.endswith("valkey-cli -c ping\n"))
+        self.assertNotRegex(calls, "ses.me|c2Vz")
 
     def test_no_command_takes_the_mover_for_a_server(self) -> None:
         server = {"name": "orders-f0000", "shard": 0, "role": "primary", "ready": True}

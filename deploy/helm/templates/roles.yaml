@@ -95,6 +95,10 @@ rules:
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, list, watch, create, patch]
+  # Closes the cluster bus to other pods. Without these rights, it stays open, and the cluster's status says so.
+  - apiGroups: [networking.k8s.io]
+    resources: [networkpolicies]
+    verbs: [get, list, watch, create, patch, delete]
 ---
 # Becomes a part of Kubernetes' roles view, edit and admin.
 apiVersion: rbac.authorization.k8s.io/v1

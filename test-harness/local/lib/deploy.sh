@@ -58,9 +58,7 @@ sample_state() {
 install_sample() {
     local name state message start
     step "Sample cluster"
-    sed "s/\"${SERVER_VERSIONS[0]}\"/\"$(default_server)\"/" "$SAMPLE" | kube_apply -
-    [ "$(default_server)" = "${SERVER_VERSIONS[0]}" ] ||
-        say "  The sample runs Valkey $(default_server) from Debian. Valkey ${SERVER_VERSIONS[0]} would need micromamba, mamba or conda."
+    kube_apply "$SAMPLE"
     start=$(now_ms)
     while true; do
         read -r name state message < <(sample_state || true) || true

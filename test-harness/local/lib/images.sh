@@ -7,8 +7,9 @@ IMAGE_TIME=1796083200 # of every file in every image: 2026-12-01, so that the sa
 
 IMAGE_RECIPES=(make_archive make_local_image add_shell unpack_debian)
 
-# The first is the samples' and comes from conda-forge. The second is Debian stable's, which everybody can have.
-SERVER_VERSIONS=(9.1.0 8.1.1)
+# The newest patch releases that Debian has, and the suite of each. The first is the samples'. Stable's has Debian's security patches.
+SERVER_VERSIONS=(9.1.2 8.1.1)
+SERVER_SUITES=(forky "$DEBIAN_STABLE")
 
 # image_folder NAME INPUT...: the folder for an image of that name, made of these words by the functions named in
 # IMAGE_RECIPES (bash prints a function without its comments, so only what they do counts).
@@ -35,19 +36,13 @@ make_archive() {
     python3 "$ROOT/deploy/image/mkimage.py" --time "$IMAGE_TIME" --out "$folder/image.tar" "$@"
 }
 
-# available_servers: the versions that this machine can have, one a line, the newest first.
-available_servers() {
-    if has_conda; then echo "${SERVER_VERSIONS[0]}"; fi
-    echo "${SERVER_VERSIONS[1]}"
-}
-
 default_server() {
-    available_servers | sed -n 1p
+    echo "${SERVER_VERSIONS[0]}"
 }
 
 # server_folder VERSION
 server_folder() {
-    image_folder "valkey-$1" "$(declare -f fill_server add_conda_server)"
+    image_folder "valkey-$1" "$(declare -f fill_server)" "${SERVER_SUITES[@]}"
 }
 
 pause_folder() {
@@ -61,20 +56,20 @@ exporter_folder() {
 # local_archives: all images but the operator's, one path a line.
 local_archives() {
     local version
-    for version in $(available_servers); do echo "$(server_folder "$version")/image.tar"; done
+    for version in "${SERVER_VERSIONS[@]}"; do echo "$(server_folder "$version")/image.tar"; done
     printf '%s/image.tar\n' "$(pause_folder)" "$(exporter_folder)"
 }
 
 ensure_local_images() {
     local version
     step "Server images"
-    for version in $(available_servers); do
+    for version in "${SERVER_VERSIONS[@]}"; do
         progress "valkey $version"
         ensure_local_image "$(server_folder "$version")" fill_server "$version"
     done
     ensure_local_image "$(pause_folder)" fill_pause
     ensure_local_image "$(exporter_folder)" fill_exporter
-    step_done "valkey $(available_servers | paste -sd' ')"
+    step_done "valkey ${SERVER_VERSIONS[*]}"
 }
 
 # ensure_local_image FOLDER FILL ARGUMENT...: FILL is called with a new folder and the arguments, and makes the archive there.
@@ -94,30 +89,18 @@ make_local_image() {
 }
 
 fill_server() {
-    local root=$1/root version=$2 found
-    if [ "$version" = "${SERVER_VERSIONS[0]}" ]; then
-        unpack_debian "$DEBIAN_STABLE" "$root" libc6
-        add_conda_server "$root" "$version"
-    else
-        unpack_debian "$DEBIAN_STABLE" "$root" valkey-server valkey-tools libc6 libssl3t64 libsystemd0 liblzf1 libjemalloc2 \
-            libatomic1 libgcc-s1 libstdc++6 libcap2 libzstd1 zlib1g
-    fi
+    local root=$1/root version=$2 suite=${SERVER_SUITES[1]} found
+    [ "$version" != "${SERVER_VERSIONS[0]}" ] || suite=${SERVER_SUITES[0]}
+    unpack_debian "$suite" "$root" valkey-server valkey-tools libc6 libssl3t64 libsystemd0 liblzf1 libjemalloc2 \
+        libatomic1 libgcc-s1 libstdc++6 libcap2 libzstd1 zlib1g
     rm -rf "$root/usr/lib/x86_64-linux-gnu/gconv"
     found=$(in_root "$root" valkey-server --version | sed -n 's/.* v=\([0-9.]*\) .*/\1/p')
-    [ "$found" = "$version" ] || die "the package of Valkey $version holds ${found:-no server that runs}"
+    [ "$found" = "$version" ] ||
+        die "Debian $suite has Valkey ${found:-that does not run}, and not $version; docs/dev/TESTING.md says how to change SERVER_VERSIONS"
     add_shell "$root"
     mkdir -p "$root/tmp" "$root/data"
     chmod 1777 "$root/tmp" "$root/data"
     make_archive "$1" --name "docker.io/valkey/valkey:$version" --layer "$root"
-}
-
-# add_conda_server ROOT VERSION: in the places where Debian has them, so that all servers are started in one way.
-add_conda_server() {
-    local from
-    ensure_conda "valkey-server=$2"
-    from=$(conda_folder "valkey-server=$2")
-    cp -P "$from"/bin/valkey-* "$1/usr/bin/"
-    cp -L "$from"/lib/lib{ssl,crypto}.so.3 "$from/lib/libgcc_s.so.1" "$1/usr/lib/x86_64-linux-gnu/"
 }
 
 # A pod's sandbox container only has to stay.
@@ -148,7 +131,7 @@ in_root() {
 add_shell() {
     local applet
     cp /bin/busybox "$1/usr/bin/busybox"
-    for applet in sh cat cp ls ps kill sleep env id grep head tail nslookup nc timeout date df du top vi; do
+    for applet in sh cat cp rm ls ps kill sleep env id grep head tail nslookup nc timeout date df du top vi; do
         [ -e "$1/usr/bin/$applet" ] || ln -s busybox "$1/usr/bin/$applet"
     done
 }

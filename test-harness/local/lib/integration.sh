@@ -148,11 +148,11 @@ export_facts() {
 # export_server_roots: VALKEY_9_1_ROOT and so on, for tests that run a server, Redis or SeaweedFS as a process.
 export_server_roots() {
     local version line
-    for version in $(available_servers); do
+    for version in "${SERVER_VERSIONS[@]}"; do
         line=${version%.*}
         export "VALKEY_${line/./_}_ROOT=$(server_folder "$version")/root"
     done
-    VALKEY_OPERATOR_IT_SERVERS=$(available_servers | paste -sd' ')
+    VALKEY_OPERATOR_IT_SERVERS=${SERVER_VERSIONS[*]}
     VALKEY_OPERATOR_IT_MODULES=$(modules_folder)
     export VALKEY_OPERATOR_IT_SERVERS VALKEY_OPERATOR_IT_MODULES
     export_data_tools

@@ -34,7 +34,7 @@ command_test() {
     fi
     case $tier$# in
         ci0 | nightly0 | rest0 | all0 | it0 | local0 | applications0)
-            has_conda || die "test $tier needs Valkey 9 and older Kubernetes from conda-forge: put micromamba, mamba or conda on the PATH"
+            has_conda || die "test $tier needs older Kubernetes from conda-forge: put micromamba, mamba or conda on the PATH"
             ;;
     esac
     require_debian_root
@@ -282,7 +282,7 @@ test_mutation() {
 
 # test_soak [--list | --seed S] [--minutes M] [--days D]: the seed repeats a week, though not the machine's own timing.
 test_soak() {
-    has_conda || die "test soak needs Valkey 9 and SeaweedFS from conda-forge: put micromamba, mamba or conda on the PATH"
+    has_conda || die "test soak needs SeaweedFS from conda-forge: put micromamba, mamba or conda on the PATH"
     while [ $# -gt 0 ]; do
         case $1 in
             --list)

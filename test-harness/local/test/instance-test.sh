@@ -141,7 +141,7 @@ edited_operator() {
 }
 
 raised_server() {
-    local node tag=docker.io/valkey/valkey:9.1.0
+    local node tag=docker.io/valkey/valkey:9.1.2
     sed -i /valkey-9/d "$STATE/run/images"
     for node in "${ALL_NODES[@]}"; do
         "$BIN/ctr" -a "$STATE/$node/run/containerd.sock" -n k8s.io images rm $tag

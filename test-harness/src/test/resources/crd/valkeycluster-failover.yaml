@@ -5,6 +5,7 @@ accepted:
   - spec: {failover: {silenceSeconds: 2}}
     stored: {failover: {onNodeLoss: Fast, silenceSeconds: 2}}
   - spec: {failover: {onNodeLoss: Fast, silenceSeconds: 30}}
+  - spec: {failover: {busySeconds: 0}}
   - before: {}
     spec: {failover: {onNodeLoss: WaitForKubernetes}}
 refused:
@@ -17,3 +18,6 @@ refused:
   - spec: {failover: {silenceSeconds: 31}}
     field: spec.failover.silenceSeconds
     because: should be less than or equal to 30
+  - spec: {failover: {busySeconds: -1}}
+    field: spec.failover.busySeconds
+    because: should be greater than or equal to 0

@@ -13,7 +13,7 @@ spec:
     - {name: tls, secret: {secretName: shop-tls}}
   containers:
     - name: valkey
-      image: docker.io/valkey/valkey:9.1.0
+      image: docker.io/valkey/valkey:9.1.2
       command: [valkey-server, --dir, /tmp, --cluster-enabled, "yes", --cluster-node-timeout, "5000", --protected-mode, "no",
                 --repl-diskless-sync-delay, "0", --aclfile, /acl/users.acl,
                 --primaryuser, _momento_repl, --primaryauth, old-replication,

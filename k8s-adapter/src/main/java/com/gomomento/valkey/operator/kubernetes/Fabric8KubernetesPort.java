@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.AdoptionPort;
 import com.gomomento.valkey.operator.core.port.BackupPort;
+import com.gomomento.valkey.operator.core.port.BusPolicyPort;
 import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubeletPort;
@@ -40,10 +41,12 @@ import com.gomomento.valkey.operator.kubernetes.v06.V06Objects;
 import com.gomomento.valkey.operator.kubernetes.watch.BackupViews;
 import com.gomomento.valkey.operator.kubernetes.watch.Kubelets;
 import com.gomomento.valkey.operator.kubernetes.watch.ObjectViews;
+import com.gomomento.valkey.operator.kubernetes.watch.OtherPolicyKinds;
 import com.gomomento.valkey.operator.kubernetes.watch.ReferencedSecrets;
 import com.gomomento.valkey.operator.kubernetes.watch.VolumeViews;
 import com.gomomento.valkey.operator.kubernetes.watch.Watches;
 import com.gomomento.valkey.operator.kubernetes.write.BackupWriter;
+import com.gomomento.valkey.operator.kubernetes.write.BusPolicies;
 import com.gomomento.valkey.operator.kubernetes.write.ClientWriter;
 import com.gomomento.valkey.operator.kubernetes.write.EventWriter;
 import com.gomomento.valkey.operator.kubernetes.write.InternalSecretWriter;
@@ -99,6 +102,8 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     private final BackupViews backupViews;
     private final ParallelActions parallel;
     private final OtherServices otherServices;
+    private final OtherPolicyKinds policyKinds;
+    private volatile Optional<BusPolicyPort> busPolicies = Optional.empty();
 
     private Fabric8KubernetesPort(
             Config config, Journal journal, InstantSource clock, CallTimeouts timeouts, Mirror mirror) {
@@ -120,6 +125,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         this.backupViews = new BackupViews(api, mirror, watches, silentNodes);
         this.volumes = new VolumeWriter(api, mirror, writer, moverImage);
         this.otherServices = new OtherServices(api, mirror);
+        this.policyKinds = new OtherPolicyKinds(api, watches::wakeAll);
         this.snapshots = new Snapshots(
                 api,
                 mirror,
@@ -354,6 +360,22 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         return Optional.of((owner, actions) -> parallel.all(actions, action -> volumes.run(owner, action)));
     }
 
+    @Override
+    public Optional<BusPolicyPort> busPolicies() {
+        return busPolicies;
+    }
+
+    /** Closes the buses of clusters to all but their own pods and the operator, which runs in this namespace. Call it once, before {@link #start}. */
+    public void closeBusesExceptTo(String operatorNamespace) {
+        policyKinds.start();
+        busPolicies = Optional.of(new BusPolicies(
+                writer,
+                mirror,
+                operatorNamespace,
+                () -> watches.hasListed(ResourceKind.NETWORK_POLICY),
+                policyKinds::served));
+    }
+
     /** Runs movers from this image. Call it, or {@link #runMoversLike}, if clusters have backups or volumes. */
     public void runMoversFrom(String image) {
         moverImage.set(image);
@@ -383,6 +405,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     @Override
     public void close() {
         watches.close();
+        policyKinds.close();
         backupViews.close();
         secrets.close();
         events.close();

@@ -127,6 +127,7 @@ public final class Main {
         config.moverImage()
                 .ifPresentOrElse(kubernetes::runMoversFrom, () -> kubernetes.runMoversLike(ownNamespace(), ownPod()));
         kubernetes.runMoversWith(config.moverEnvironment());
+        kubernetes.closeBusesExceptTo(ownNamespace());
         kubernetes.start(fleet::wake);
         Thread.ofVirtual().name("heap").start(new HeapTrimmer());
         RolloutLoop rollouts = new RolloutLoop(kubernetes, journal, key -> fleet.wake(key, "turn in rollout changed"));

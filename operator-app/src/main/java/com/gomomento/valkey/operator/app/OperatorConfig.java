@@ -1,8 +1,10 @@
 package com.gomomento.valkey.operator.app;
 
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.Typos;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.valkey.Transport;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -32,13 +34,26 @@ record OperatorConfig(
 
     static final String DEFAULT_ZONE_SPREAD = "defaultZoneSpread";
 
+    private static final List<String> KEYS = List.of(
+            DEFAULT_ZONE_SPREAD,
+            "metricsPort",
+            "watchNamespace",
+            "moverImage",
+            "moverProxy",
+            "moverNoProxy",
+            "moverNodeRole",
+            "transport");
+
+    private static final int MOST_TYPOS = 2;
+
     /**
-     * Reads the ConfigMap's data. Unknown keys are ignored, because they may belong to another version.
+     * Reads the ConfigMap's data. A key that is nearly a known one is refused. Other keys are ignored, because they may belong to another version.
      *
      * @throws IllegalArgumentException if a value is invalid. The message names the key, the value and the allowed
      *     values
      */
     static OperatorConfig parse(Map<String, String> data) {
+        data.keySet().stream().filter(key -> !KEYS.contains(key)).forEach(OperatorConfig::refuseTypo);
         return new OperatorConfig(
                 zoneSpread(data.getOrDefault(DEFAULT_ZONE_SPREAD, ZoneSpread.BEST_EFFORT.word())),
                 port(data.getOrDefault("metricsPort", "").strip()),
@@ -46,6 +61,15 @@ record OperatorConfig(
                 Optional.of(data.getOrDefault("moverImage", "").strip()).filter(image -> !image.isEmpty()),
                 moverEnvironment(data),
                 transport(data.getOrDefault("transport", "").strip()));
+    }
+
+    private static void refuseTypo(String key) {
+        for (String known : KEYS) {
+            Check.that(
+                    Typos.between(key.toLowerCase(Locale.ROOT), known.toLowerCase(Locale.ROOT)) > MOST_TYPOS,
+                    "ConfigMap " + CONFIG_MAP + " has the key '" + key + "', which is no setting; did you mean " + known
+                            + "?");
+        }
     }
 
     private static Map<String, String> moverEnvironment(Map<String, String> data) {
@@ -68,7 +92,7 @@ record OperatorConfig(
         Check.that(
                 nodeRole.matches("(?i)(fallback|never)?"),
                 "moverNodeRole of ConfigMap " + CONFIG_MAP + " is '" + nodeRole + "', allowed is fallback or never");
-        if (nodeRole.equalsIgnoreCase("never")) {
+        if (!nodeRole.equalsIgnoreCase("fallback")) {
             variables.put("AWS_EC2_METADATA_DISABLED", "true");
         }
         return variables;

@@ -52,7 +52,15 @@ class OperatorConfigTest {
     }
 
     @Test
+    void aMisspeltSettingIsRefusedAndAnUnknownOneIgnored() {
+        assertThatThrownBy(() -> OperatorConfig.parse(Map.of("watchNamespaces", "shop")))
+                .hasMessageEndingWith("'watchNamespaces', which is no setting; did you mean watchNamespace?");
+        assertThat(OperatorConfig.parse(Map.of("ofALaterRelease", "yes"))).isEqualTo(OperatorConfig.parse(Map.of()));
+    }
+
+    @Test
     void moversLearnOfTheProxyAndOfTheBanOnTheNodesRole() {
+        assertThat(OperatorConfig.parse(Map.of()).moverEnvironment()).containsOnlyKeys("AWS_EC2_METADATA_DISABLED");
         assertThat(OperatorConfig.parse(Map.of("moverNodeRole", "fallback")).moverEnvironment())
                 .isEmpty();
         assertThat(OperatorConfig.parse(

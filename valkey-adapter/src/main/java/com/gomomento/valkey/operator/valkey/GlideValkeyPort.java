@@ -17,6 +17,7 @@ import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.valkey.access.AclUsers;
 import com.gomomento.valkey.operator.valkey.access.Certificates;
+import com.gomomento.valkey.operator.valkey.command.ScriptKill;
 import com.gomomento.valkey.operator.valkey.command.StandaloneServers;
 import com.gomomento.valkey.operator.valkey.command.ValkeyCommands;
 import com.gomomento.valkey.operator.valkey.failover.Failovers;
@@ -220,6 +221,11 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
         } catch (NoAnswer e) {
             return SlotSizes.AWAITED;
         }
+    }
+
+    @Override
+    public ActionResult killScript(Target server) {
+        return ScriptKill.run(connections.sockets(), server);
     }
 
     @Override

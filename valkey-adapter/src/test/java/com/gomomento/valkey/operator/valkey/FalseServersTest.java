@@ -87,7 +87,7 @@ class FalseServersTest {
                     if (command.startsWith("AUTH")) {
                         logins.incrementAndGet();
                     }
-                    if (command.matches("AUTH .*|PING|CLIENT SETINFO")) {
+                    if (command.matches("AUTH .*|PING|CLIENT (SETINFO|NO-EVICT)")) {
                         write(client.getOutputStream(), "+OK\r\n");
                     } else {
                         answer.to(command, client.getOutputStream());

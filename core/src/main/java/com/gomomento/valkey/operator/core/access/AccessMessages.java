@@ -44,6 +44,23 @@ public final class AccessMessages {
         return new Reason(Reason.Kind.PROGRESS, "updating the Secret for applications");
     }
 
+    /** Tells that a cluster is open although no field says so. */
+    public static String stillOpen() {
+        return "everybody who can reach this cluster may run every command without a password; set spec.authentication to Required to close it, or to None to keep it open";
+    }
+
+    /** Tells that the operator does not close the cluster bus. {@code why} is a clause. */
+    public static String openBus(String why) {
+        return "the operator does not close the cluster bus, because " + why
+                + "; admit only this cluster's pods and the operator to port 16379 yourself, and set spec.networkPolicy to None";
+    }
+
+    /** Tells that the user {@code default} has kept its password beside the users of {@code acl}. */
+    public static String keptPassword(String secret) {
+        return "the user default keeps the password in Secret " + secret
+                + "; set spec.password to {} if applications need it, or list default in spec.acl with enabled: false";
+    }
+
     /** Reports that the internal passwords are being rotated, and that the next step waits for these members. */
     public static Reason rotating(Set<NodeName> lagging) {
         return new Reason(

@@ -16,22 +16,25 @@ import java.util.Optional;
  * @param reasons what to tell in the status
  * @param warnings what to log once for each heartbeat
  * @param awaitingFiles pods whose kubelets have not delivered the newest files yet
+ * @param advice what needs a person although the cluster matches its spec
  */
 public record AccessReport(
         Optional<Users> users,
         Optional<Certificates> tls,
         List<Reason> reasons,
         List<Journal.Entry> warnings,
-        List<NodeName> awaitingFiles) {
+        List<NodeName> awaitingFiles,
+        List<String> advice) {
     /** The report of a step that has checked nothing. */
     public static final AccessReport NONE =
-            new AccessReport(Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
+            new AccessReport(Optional.empty(), Optional.empty(), List.of(), List.of(), List.of(), List.of());
 
     /** Copies the lists. */
     public AccessReport {
         reasons = List.copyOf(reasons);
         warnings = List.copyOf(warnings);
         awaitingFiles = List.copyOf(awaitingFiles);
+        advice = List.copyOf(advice);
     }
 
     /**

@@ -95,6 +95,24 @@ public record Account(String name, List<String> logins, List<String> permissions
         return InternalUsers.ALL.contains(name);
     }
 
+    /** True if this is the user {@code default}, and may run every command on every key without a password. */
+    public boolean opensServer() {
+        return name.equals(DEFAULT)
+                && logins.containsAll(List.of("on", "nopass"))
+                && Permission.words(permissions.getFirst()).contains("~*")
+                && Permission.commands(permissions.getFirst()).reversed().stream()
+                        .findFirst()
+                        .equals(Optional.of("+@all"));
+    }
+
+    /** True if a server with this {@code users.acl} is {@linkplain #opensServer open}. */
+    public static boolean isOpen(String file) {
+        return file.lines()
+                .filter(line -> line.startsWith("user " + DEFAULT + " "))
+                .flatMap(line -> parse(line).stream())
+                .anyMatch(Account::opensServer);
+    }
+
     /** True if a client can log in as this user without a certificate. */
     public boolean admitsSomebody() {
         return logins.contains("on") && logins.size() > 1;

@@ -6,6 +6,11 @@ import java.util.Set;
 
 /** Compares the rules of two permissions, as {@code ACL LIST} prints them. */
 final class Permission {
+
+    /** The operator takes these away by itself, as at its upgrade. No open connection gets data by them, so none is closed for that. */
+    private static final Set<String> WITHOUT_EFFECT_ON_CONNECTIONS =
+            Set.of("client|no-evict", "script|debug", "msetex");
+
     private Permission() {}
 
     static List<String> words(String rules) {
@@ -18,10 +23,10 @@ final class Permission {
             return true;
         }
         Set<String> present = new HashSet<>(words(now));
-        List<String> before = commands(old);
+        List<String> before = lasting(old);
         return before.stream().noneMatch(rule -> rule.startsWith("+"))
                 || (words(old).stream().filter(rule -> !isCommand(rule)).allMatch(pattern -> stays(pattern, present))
-                        && onlyGrows(commands(now), before));
+                        && onlyGrows(lasting(now), before));
     }
 
     private static boolean stays(String pattern, Set<String> present) {
@@ -52,6 +57,12 @@ final class Permission {
             }
         }
         return now.stream().skip(at).allMatch(rule -> rule.startsWith("+"));
+    }
+
+    private static List<String> lasting(String rules) {
+        return commands(rules).stream()
+                .filter(rule -> !WITHOUT_EFFECT_ON_CONNECTIONS.contains(rule.substring(1)))
+                .toList();
     }
 
     static List<String> commands(String rules) {

@@ -13,26 +13,16 @@ import java.util.Optional;
  * </ol>
  */
 public record Rotation(Credentials previous, Credentials next) {
-    /**
-     * Returns the write that comes next, if any.
-     *
-     * @param asked the value of the user's annotation; empty without it
-     * @param everywhere whether all servers, and the file for new ones, have the passwords of the present stage
-     */
-    public static Optional<SecretWrite> step(
-            String asked, Credentials current, Optional<Rotation> begun, boolean everywhere) {
-        if (!everywhere || !isDue(asked, current, begun)) {
-            return Optional.empty();
-        }
+    /** Returns the write that comes next, once all servers and the file for new ones have the passwords of the present stage. */
+    public static SecretWrite step(Credentials current, Optional<Rotation> begun) {
         if (begun.isEmpty()) {
-            return Optional.of(new SecretWrite.BeginRotation(current));
+            return new SecretWrite.BeginRotation(current);
         }
         Credentials next = begun.get().next;
-        return Optional.of(
-                current.equals(next) ? new SecretWrite.EndRotation() : new SecretWrite.SwitchCredentials(next));
+        return current.equals(next) ? new SecretWrite.EndRotation() : new SecretWrite.SwitchCredentials(next);
     }
 
-    /** True if a rotation is asked for or under way. */
+    /** True if a rotation is asked for or under way. {@code asked} is the value of the user's annotation, and empty without it. */
     public static boolean isDue(String asked, Credentials current, Optional<Rotation> begun) {
         return begun.isPresent() || !(asked.isEmpty() || asked.equals(current.rotation()));
     }

@@ -30,6 +30,7 @@ import java.util.function.Predicate;
  * @param exporter the nearest one, as a whole
  * @param sidecars the nearest list, as a whole
  * @param allowed the nearest {@code overrides}, as a whole
+ * @param authentication the nearest value
  */
 record ConfigChain(
         List<String> names,
@@ -41,7 +42,8 @@ record ConfigChain(
         Optional<Sourced<List<UserDeclaration>>> acl,
         Optional<Sourced<Exporter>> exporter,
         Optional<Sourced<List<Sidecar>>> sidecars,
-        Optional<Sourced<AllowedOverrides>> allowed) {
+        Optional<Sourced<AllowedOverrides>> allowed,
+        Optional<Authentication> authentication) {
 
     /** Stands for the ValkeyCluster in {@link Sourced#config}. No ValkeyConfig can have this name. */
     private static final String CLUSTER = "";
@@ -120,7 +122,8 @@ record ConfigChain(
                 nearest(chain, Catalog.Config::acl),
                 nearest(chain, Catalog.Config::exporter),
                 nearest(chain, config -> config.details().sidecars()),
-                nearest(chain, config -> config.details().overrides()));
+                nearest(chain, config -> config.details().overrides()),
+                nearest(chain, config -> config.details().authentication()).map(Sourced::value));
     }
 
     /**
@@ -152,7 +155,8 @@ record ConfigChain(
                 acl,
                 exporter,
                 sidecars,
-                allowed);
+                allowed,
+                authentication);
     }
 
     private static SortedMap<String, Sourced<String>> ownDirectives(

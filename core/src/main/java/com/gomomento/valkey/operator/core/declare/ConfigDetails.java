@@ -27,6 +27,7 @@ public final class ConfigDetails {
         Optional<CpuLimit> cpuLimit = Optional.empty();
         Optional<AllowedOverrides> overrides = Optional.empty();
         Optional<Instant> defaultSince = Optional.empty();
+        Optional<Authentication> authentication = Optional.empty();
 
         Values copy() {
             Values copy = new Values();
@@ -36,11 +37,12 @@ public final class ConfigDetails {
             copy.cpuLimit = cpuLimit;
             copy.overrides = overrides;
             copy.defaultSince = defaultSince;
+            copy.authentication = authentication;
             return copy;
         }
 
         List<Object> all() {
-            return List.of(rollout, generation, sidecars, cpuLimit, overrides, defaultSince);
+            return List.of(rollout, generation, sidecars, cpuLimit, overrides, defaultSince, authentication);
         }
     }
 
@@ -108,6 +110,16 @@ public final class ConfigDetails {
     /** Returns a copy with another value of {@link #defaultSince}. */
     public ConfigDetails withDefaultSince(Optional<Instant> other) {
         return with(copy -> copy.defaultSince = other);
+    }
+
+    /** Returns {@code spec.authentication}. If it is absent, that of the base applies. */
+    public Optional<Authentication> authentication() {
+        return values.authentication;
+    }
+
+    /** Returns a copy with another value of {@link #authentication}. */
+    public ConfigDetails withAuthentication(Optional<Authentication> other) {
+        return with(copy -> copy.authentication = other);
     }
 
     @Override

@@ -42,6 +42,8 @@ public final class DeclarationDetails {
         Optional<PodIds> podIds = Optional.empty();
         boolean managedBudget = true;
         FailoverPolicy failover = FailoverPolicy.DEFAULT;
+        Optional<Authentication> authentication = Optional.empty();
+        Optional<Boolean> managedNetworkPolicy = Optional.empty();
 
         Values copy() {
             Values copy = new Values();
@@ -58,6 +60,8 @@ public final class DeclarationDetails {
             copy.podIds = podIds;
             copy.managedBudget = managedBudget;
             copy.failover = failover;
+            copy.authentication = authentication;
+            copy.managedNetworkPolicy = managedNetworkPolicy;
             return copy;
         }
 
@@ -75,7 +79,9 @@ public final class DeclarationDetails {
                     password,
                     podIds,
                     managedBudget,
-                    failover);
+                    failover,
+                    authentication,
+                    managedNetworkPolicy);
         }
     }
 
@@ -175,7 +181,7 @@ public final class DeclarationDetails {
         return with(copy -> copy.overrides = other);
     }
 
-    /** Returns {@code spec.password}. */
+    /** Returns {@code spec.password} as it is written. {@link Password#of} also knows the password that a cluster has without it. */
     public Optional<Password> password() {
         return values.password;
     }
@@ -218,6 +224,26 @@ public final class DeclarationDetails {
     /** Returns {@code spec.failover} with the default that {@code spec.storage} implies. The operator acts on this policy. */
     public FailoverPolicy effectiveFailover() {
         return storage().isPresent() ? failover().forVolumes() : failover();
+    }
+
+    /** Returns {@code spec.authentication}. */
+    public Optional<Authentication> authentication() {
+        return values.authentication;
+    }
+
+    /** Returns a copy with another value of {@link #authentication}. */
+    public DeclarationDetails withAuthentication(Optional<Authentication> other) {
+        return with(copy -> copy.authentication = other);
+    }
+
+    /** Returns true if {@code spec.networkPolicy} is {@code Managed}, and false if it is {@code None}. */
+    public Optional<Boolean> managedNetworkPolicy() {
+        return values.managedNetworkPolicy;
+    }
+
+    /** Returns a copy with another value of {@link #managedNetworkPolicy}. */
+    public DeclarationDetails withManagedNetworkPolicy(Optional<Boolean> other) {
+        return with(copy -> copy.managedNetworkPolicy = other);
     }
 
     @Override

@@ -51,10 +51,30 @@ public final class DeclaredUsers {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns the users of {@code spec.acl} and {@code spec.password}, followed by those of the ValkeyConfig. */
+    /** True if the ValkeyConfig and all users of a cluster could be read. */
+    public static boolean areKnown(ClusterDeclaration cluster, Catalog catalog) {
+        return catalog.tenant().unreadUsers().isEmpty()
+                && ConfigChain.follow(cluster.configRef(), catalog, new Problems())
+                        .isPresent();
+    }
+
+    /** True if the ValkeyConfig of a cluster has {@code authentication: None}. */
+    public static boolean isOpenInConfig(ClusterDeclaration cluster, Catalog catalog) {
+        return ConfigChain.follow(cluster.configRef(), catalog, new Problems())
+                .flatMap(ConfigChain::authentication)
+                .equals(Optional.of(Authentication.NONE));
+    }
+
+    /** Returns the {@link #listed} users, and the user of the cluster's {@link Password}. */
     static List<UserDeclaration> of(ClusterDeclaration cluster, Catalog catalog) {
+        List<UserDeclaration> users = new ArrayList<>(listed(cluster, catalog));
+        Password.of(cluster, catalog).ifPresent(password -> users.add(password.user(cluster.key())));
+        return users;
+    }
+
+    /** Returns the users of {@code spec.acl}, followed by those of the ValkeyConfig. */
+    public static List<UserDeclaration> listed(ClusterDeclaration cluster, Catalog catalog) {
         List<UserDeclaration> users = new ArrayList<>(cluster.acl());
-        cluster.details().password().ifPresent(password -> users.add(password.user(cluster.key())));
         ConfigChain.follow(cluster.configRef(), catalog, new Problems())
                 .flatMap(ConfigChain::acl)
                 .ifPresent(shared -> users.addAll(shared.value()));

@@ -18,14 +18,33 @@ public record Password(Optional<UserDeclaration.SecretKey> secretRef, long grace
     /** The key of the password in the Secrets that the operator writes. */
     public static final String KEY = "password";
 
+    /** The operator sets this annotation on a ValkeyCluster that has a generated password without {@code spec.password}. */
+    public static final String IMPLIED = SpecResolver.RESERVED_PREFIX + "password";
+
     static final String USER = "default";
 
     /**
      * The category {@code admin} has the commands that change roles, slots, users and directives, that fork or end the server, and that show the
-     * replicas' password. Its commands that only look are allowed again. Every server from 8.0 on must know each name.
+     * replicas' password. Its commands that only look are allowed again. {@code SCRIPT DEBUG} forks, too. Every server from 8.0 on must know each name.
      */
-    static final String RIGHTS = "+@all -@admin +client|list +client|no-evict +client|unblock +lastsave +latency"
+    static final String RIGHTS = "+@all -@admin -script|debug +client|list +client|unblock +lastsave +latency"
             + " +module|list +monitor +role +slowlog ~* &*";
+
+    /** Returns the password of a cluster's user {@code default}: that of {@code spec.password}, or the one that is {@link #IMPLIED}. */
+    public static Optional<Password> of(ClusterDeclaration cluster, Catalog catalog) {
+        return cluster.details()
+                .password()
+                .or(() -> cluster.requests().containsKey(IMPLIED) && !isRuledOut(cluster, catalog)
+                        ? Optional.of(GENERATED)
+                        : Optional.empty());
+    }
+
+    /** True if a cluster or its ValkeyConfig says in another way how the user {@code default} logs in. */
+    public static boolean isRuledOut(ClusterDeclaration cluster, Catalog catalog) {
+        return cluster.details().authentication().equals(Optional.of(Authentication.NONE))
+                || DeclaredUsers.listed(cluster, catalog).stream()
+                        .anyMatch(user -> user.username().equals(USER));
+    }
 
     /** Returns the name of the Secret in which the operator keeps a generated password. Users tend to call their own {@code {cluster}-password}. */
     public static String generatedSecret(ClusterKey cluster) {

@@ -58,7 +58,7 @@ final class ReachCheck {
         if (users.isEmpty()) {
             problems.add(
                     exposed
-                            + ", but the cluster has no users, so everybody outside of Kubernetes could use it without a password; add a user to spec.acl");
+                            + ", but the cluster has no users, so everybody outside of Kubernetes could use it without a password; set spec.authentication to Required, or add a user to spec.acl");
         }
         users.stream()
                 .filter(user -> user.login() == AclUser.Login.NO_PASSWORD)

@@ -20,6 +20,7 @@ import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -105,7 +106,7 @@ public final class SpecResolver {
         AccessRules users = new AccessRules(catalog, problems);
         chain.flatMap(ConfigChain::acl).ifPresent(shared -> users.add("acl of " + shared.where(), shared.value()));
         users.add("spec.acl", declaration.acl());
-        declaration.details().password().ifPresent(password -> users.add(password, declaration.key()));
+        Password.of(declaration, catalog).ifPresent(password -> users.add(password, declaration.key()));
         // Without its ValkeyConfig, nobody knows whether the cluster has users.
         ReachCheck.check(declaration, server, chain.map(_ -> users.resolved()), problems);
         if (!problems.isEmpty() || server.isEmpty()) {
@@ -223,7 +224,11 @@ public final class SpecResolver {
                 version.get(),
                 resources.get(),
                 directives,
-                chain.directives().keySet().stream().filter(this::isIgnored).toList(),
+                chain.directives().entrySet().stream()
+                        .filter(set -> isIgnored(set.getKey())
+                                || hidesLostWrites(set.getKey(), set.getValue().value()))
+                        .map(Map.Entry::getKey)
+                        .toList(),
                 chain.exporter().map(Sourced::value),
                 chain.sidecars().map(Sourced::value).orElse(List.of())));
     }
@@ -342,12 +347,17 @@ public final class SpecResolver {
                         "valkey of " + directive.where() + " sets '" + name
                                 + "' to a value with a line break or another control character, but a value must be one line of text");
             } else {
-                usable.put(name, directive.value());
+                usable.put(name, hidesLostWrites(name, directive.value()) ? "notice" : directive.value());
             }
         });
         owned.forEach((where, names) -> problems.add(
                 "valkey of " + where + " sets '" + String.join("', '", names) + "', but only the operator may set it"));
         return Check.sortedCopy(usable);
+    }
+
+    /** Only a server's log tells how many writes a former primary has lost, and it does so at the level {@code notice}. */
+    private static boolean hidesLostWrites(String directive, String value) {
+        return directive.equals("loglevel") && (value.equalsIgnoreCase("warning") || value.equalsIgnoreCase("nothing"));
     }
 
     private boolean reachesServers(String directive) {

@@ -4,13 +4,13 @@ import com.gomomento.valkey.operator.core.declare.MemorySize;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
+import com.gomomento.valkey.operator.core.model.Typos;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /** Finds what a server would refuse, before any server or file gets it. */
 public final class Syntax {
@@ -148,21 +148,7 @@ public final class Syntax {
         return Directive.all().stream()
                 .map(Directive::name)
                 .filter(known -> Math.abs(known.length() - name.length()) <= TYPOS
-                        && typos(name, known) <= Math.min(TYPOS, name.length() / 3))
-                .min(Comparator.comparingInt(known -> typos(name, known)));
-    }
-
-    /** Returns the Levenshtein distance. */
-    private static int typos(String typed, String known) {
-        int[] row = IntStream.rangeClosed(0, known.length()).toArray();
-        for (int i = 0; i < typed.length(); i++) {
-            int[] above = row.clone();
-            row[0]++;
-            for (int j = 0; j < known.length(); j++) {
-                row[j + 1] = Math.min(
-                        above[j] + (typed.charAt(i) == known.charAt(j) ? 0 : 1), 1 + Math.min(row[j], above[j + 1]));
-            }
-        }
-        return row[known.length()];
+                        && Typos.between(name, known) <= Math.min(TYPOS, name.length() / 3))
+                .min(Comparator.comparingInt(known -> Typos.between(name, known)));
     }
 }

@@ -17,7 +17,7 @@ public final class MemoryBudget {
     /** How much data of small values a whole CPU copies in a second. */
     private static final long COPIED_A_SECOND = 190 * MEBIBYTE;
 
-    /** The bytes that one write duplicates during a full sync. They are the old pages of the value, and of the tables that lead to it. */
+    /** The bytes that one write duplicates during a full sync, beyond its own size. They are the pages around the value, and those of the tables that lead to it. */
     private static final long LEFT_BY_A_CHANGE = 10_240;
 
     private MemoryBudget() {}
@@ -48,7 +48,9 @@ public final class MemoryBudget {
      */
     public static long duringCopy(long residentBytes, double seconds, long changesPerSecond, long bytesPerSecond) {
         long held = held(residentBytes);
-        double changed = Math.min((double) held, held / 33.0 + seconds * changesPerSecond * LEFT_BY_A_CHANGE);
+        // A new value takes pages that an old one has freed, and the child process still holds those.
+        double changed = Math.min(
+                (double) held, held / 33.0 + seconds * (changesPerSecond * (double) LEFT_BY_A_CHANGE + bytesPerSecond));
         return held + (long) (changed + seconds * bytesPerSecond);
     }
 

@@ -48,7 +48,7 @@ public record Metadata(SortedMap<String, String> labels, SortedMap<String, Strin
             case MOVER -> OF_MOVER;
             case ENDPOINT_SLICE -> OF_SLICE;
             case CLAIM -> OF_CLAIM;
-            case CLUSTER, NODE, BACKUP, SERVICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> NONE;
+            case CLUSTER, NODE, BACKUP, SERVICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET, NETWORK_POLICY -> NONE;
         };
     }
 

@@ -21,7 +21,8 @@ public record ObjectRef(Kind kind, String name, String uid, String version) {
         ENDPOINT_SLICE("EndpointSlice"),
         CONFIG_MAP("ConfigMap"),
         SECRET("Secret"),
-        DISRUPTION_BUDGET("PodDisruptionBudget");
+        DISRUPTION_BUDGET("PodDisruptionBudget"),
+        NETWORK_POLICY("NetworkPolicy");
 
         private final String word;
 

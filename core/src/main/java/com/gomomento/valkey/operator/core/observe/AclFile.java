@@ -25,8 +25,12 @@ public record AclFile(String users, String replication, SortedMap<String, String
     /** What the operator has to remember of the exporters' logins. No pod mounts it. */
     public static final String EXPORTER_HISTORY = "exporter-history";
 
+    /** The hash of the replicas' password, if it is still the one from the time when the cluster was open. No pod mounts it. */
+    public static final String EXPOSED_PASSWORD = "exposed-password";
+
     /** The names of all further texts. */
-    public static final List<String> FURTHER = List.of(PASSWORD_HISTORY, EXPORTER_PASSWORDS, EXPORTER_HISTORY);
+    public static final List<String> FURTHER =
+            List.of(PASSWORD_HISTORY, EXPORTER_PASSWORDS, EXPORTER_HISTORY, EXPOSED_PASSWORD);
 
     /** Refuses a blank file. A server whose ACL file has no {@code default} line is open to everybody. */
     public AclFile {

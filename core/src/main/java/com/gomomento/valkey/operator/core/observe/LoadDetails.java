@@ -9,7 +9,7 @@ public final class LoadDetails {
 
     /** Nothing of this is known. */
     public static final LoadDetails NONE =
-            new LoadDetails(Optional.empty(), Optional.empty(), false, 0, Optional.empty(), false);
+            new LoadDetails(Optional.empty(), Optional.empty(), false, 0, Optional.empty(), false, ClientCounts.NONE);
 
     private final Optional<AppendOnlyFile> appendOnlyFile;
 
@@ -19,6 +19,7 @@ public final class LoadDetails {
     private final long pingOverdueSeconds;
     private final Optional<ReplicationHistory> history;
     private final boolean hearsReplica;
+    private final ClientCounts clients;
 
     private LoadDetails(
             Optional<AppendOnlyFile> appendOnlyFile,
@@ -26,7 +27,9 @@ public final class LoadDetails {
             boolean snapshotFailed,
             long pingOverdueSeconds,
             Optional<ReplicationHistory> history,
-            boolean hearsReplica) {
+            boolean hearsReplica,
+            ClientCounts clients) {
+        this.clients = clients;
         this.hearsReplica = hearsReplica;
         this.history = history;
         this.pingOverdueSeconds = pingOverdueSeconds;
@@ -42,7 +45,7 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #appendOnlyFile}. */
     public LoadDetails withAppendOnlyFile(Optional<AppendOnlyFile> other) {
-        return new LoadDetails(other, modules, snapshotFailed, pingOverdueSeconds, history, hearsReplica);
+        return new LoadDetails(other, modules, snapshotFailed, pingOverdueSeconds, history, hearsReplica, clients);
     }
 
     /** Returns its modules; empty if it was not asked for them. */
@@ -52,7 +55,8 @@ public final class LoadDetails {
 
     /** Returns a copy with other {@link #modules}. */
     public LoadDetails withModules(Optional<LoadedModules> other) {
-        return new LoadDetails(appendOnlyFile, other, snapshotFailed, pingOverdueSeconds, history, hearsReplica);
+        return new LoadDetails(
+                appendOnlyFile, other, snapshotFailed, pingOverdueSeconds, history, hearsReplica, clients);
     }
 
     /** Returns true if its last snapshot to disk has failed. */
@@ -62,7 +66,7 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #snapshotFailed}. */
     public LoadDetails withSnapshotFailed(boolean failed) {
-        return new LoadDetails(appendOnlyFile, modules, failed, pingOverdueSeconds, history, hearsReplica);
+        return new LoadDetails(appendOnlyFile, modules, failed, pingOverdueSeconds, history, hearsReplica, clients);
     }
 
     /**
@@ -75,7 +79,7 @@ public final class LoadDetails {
 
     /** Returns a copy with other {@link #pingOverdueSeconds}. */
     public LoadDetails withPingOverdueSeconds(long other) {
-        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, other, history, hearsReplica);
+        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, other, history, hearsReplica, clients);
     }
 
     /** Returns where its stream of changes comes from; empty if the adapter does not report that. Lost writes then go unreported. */
@@ -85,7 +89,8 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #history}. */
     public LoadDetails withHistory(Optional<ReplicationHistory> other) {
-        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, other, hearsReplica);
+        return new LoadDetails(
+                appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, other, hearsReplica, clients);
     }
 
     /** True if a replica that is in sync has acknowledged the server's changes within the last 3 s. A replica does that each second. */
@@ -95,7 +100,18 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #hearsReplica}. */
     public LoadDetails withHearsReplica(boolean hears) {
-        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, history, hears);
+        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, history, hears, clients);
+    }
+
+    /** Returns how many connections it has. */
+    public ClientCounts clients() {
+        return clients;
+    }
+
+    /** Returns a copy with other {@link #clients}. */
+    public LoadDetails withClients(ClientCounts other) {
+        return new LoadDetails(
+                appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, history, hearsReplica, other);
     }
 
     @Override
@@ -104,6 +120,7 @@ public final class LoadDetails {
                 && appendOnlyFile.equals(that.appendOnlyFile)
                 && modules.equals(that.modules)
                 && history.equals(that.history)
+                && clients.equals(that.clients)
                 && hearsReplica == that.hearsReplica
                 && pingOverdueSeconds == that.pingOverdueSeconds
                 && snapshotFailed == that.snapshotFailed;
@@ -111,13 +128,14 @@ public final class LoadDetails {
 
     @Override
     public int hashCode() {
-        return Objects.hash(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, history, hearsReplica);
+        return Objects.hash(
+                appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, history, hearsReplica, clients);
     }
 
     @Override
     public String toString() {
         return "LoadDetails[appendOnlyFile=" + appendOnlyFile + ", modules=" + modules + ", snapshotFailed="
                 + snapshotFailed + ", pingOverdueSeconds=" + pingOverdueSeconds
-                + ", history=" + history + ", hearsReplica=" + hearsReplica + "]";
+                + ", history=" + history + ", hearsReplica=" + hearsReplica + ", clients=" + clients + "]";
     }
 }

@@ -17,6 +17,13 @@ public sealed interface NodeReport {
         return this instanceof Unreachable(Unreachable.Reason reason, String _) && reason == Unreachable.Reason.HUNG;
     }
 
+    /** True if the server answers that a script or a function blocks it. */
+    default boolean runsScript() {
+        return this instanceof Unreachable(Unreachable.Reason reason, String detail)
+                && reason == Unreachable.Reason.COMPLAINS
+                && detail.startsWith("BUSY");
+    }
+
     /** The server was not asked, because it has no address yet or its process has ended. */
     record NotAsked() implements NodeReport {}
 
@@ -26,6 +33,10 @@ public sealed interface NodeReport {
         /** The time for the answer ran out while the operator itself was stopped or waited for a processor. The server may be well. */
         public static final Unreachable OPERATOR_LATE =
                 new Unreachable(Reason.TIMEOUT, "the operator was too slow to read the answer");
+
+        /** The server runs a script, and has just refused to end it. That is so once a script has written. */
+        public static final Unreachable UNKILLABLE =
+                new Unreachable(Reason.COMPLAINS, "BUSY with a script that can't be killed");
 
         /** Why there was no usable answer. The operator probes the socket to find out. */
         public enum Reason {

@@ -1,9 +1,11 @@
 package com.gomomento.valkey.operator.core.plan;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.plan.note.BusyServers;
 import com.gomomento.valkey.operator.core.plan.note.Downtime;
 import com.gomomento.valkey.operator.core.plan.note.Memories;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -38,6 +40,11 @@ public final class LedgerDetails {
     /** Returns for how many seconds a primary was out of service, if that is over. */
     public Optional<Long> secondsOfDowntime(NodeName primary) {
         return memories.get(Downtime.OF_PRIMARIES, primary).flatMap(Downtime::seconds);
+    }
+
+    /** Returns since when scripts have blocked servers, by member. */
+    public Map<NodeName, Instant> busySince() {
+        return memories.of(BusyServers.SINCE);
     }
 
     Memories memories() {

@@ -171,9 +171,10 @@ public final class MoveCheck {
     private Optional<String> tooLong(KeySize key) {
         return key.payload() <= target.largestValue()
                 ? Optional.empty()
-                : Optional.of(target.name() + " accepts only " + KeySize.amount(target.largestValue())
-                        + " in one command; delete or split the key,"
-                        + " or raise proto-max-bulk-len and client-query-buffer-limit");
+                : Optional.of(
+                        target.name() + " accepts only " + KeySize.amount(target.largestValue())
+                                + " in one command; delete or split the key,"
+                                + " or raise resources.memory, or else maxmemory-clients, proto-max-bulk-len and client-query-buffer-limit");
     }
 
     private Optional<String> lackOfMemory(KeySize key, End end, long needed) {

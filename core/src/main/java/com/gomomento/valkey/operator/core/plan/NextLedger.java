@@ -5,10 +5,12 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.backup.RestoreRequestRule;
+import com.gomomento.valkey.operator.core.plan.config.ClientBuffersRule;
 import com.gomomento.valkey.operator.core.plan.config.UnprovenSpec;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.OrphanedSlots;
 import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
+import com.gomomento.valkey.operator.core.plan.note.BusyServers;
 import com.gomomento.valkey.operator.core.plan.note.Downtime;
 import com.gomomento.valkey.operator.core.plan.note.Memories;
 import com.gomomento.valkey.operator.core.plan.pods.BlockedPrimaries;
@@ -19,6 +21,7 @@ import com.gomomento.valkey.operator.core.plan.rule.BrokenSidecars;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.EpochLead;
 import com.gomomento.valkey.operator.core.plan.server.RunningDirectives;
+import com.gomomento.valkey.operator.core.plan.situation.BusyScripts;
 import com.gomomento.valkey.operator.core.plan.situation.Deaths;
 import com.gomomento.valkey.operator.core.plan.situation.ResizeTries;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -130,6 +133,8 @@ final class NextLedger {
                 .with(UnwritablePods.NOTES, UnwrittenSizes.next(situation, draft.actions()))
                 .with(ResizeTries.TRIES, ResizeTries.tries(situation, draft.actions()))
                 .with(ResizeTries.KUBELET_WAITS, ResizeTries.kubeletWaits(situation))
+                .with(ClientBuffersRule.CLOSED, ClientBuffersRule.closed(situation))
+                .with(BusyServers.SINCE, BusyScripts.since(situation))
                 .with(SlowSyncs.SYNCS, SlowSyncs.syncs(situation))
                 .with(RoomForClaims.DELETED, RoomForClaims.deleted(situation, draft))
                 .with(VolumeHealth.SLOW_FSYNCS, VolumeHealth.slowFsyncs(situation))

@@ -14,6 +14,8 @@ import com.gomomento.valkey.operator.core.plan.clients.ExternalServiceRule;
 import com.gomomento.valkey.operator.core.plan.clients.PrimaryRouteRule;
 import com.gomomento.valkey.operator.core.plan.clients.StandaloneServicesRule;
 import com.gomomento.valkey.operator.core.plan.config.AccessRule;
+import com.gomomento.valkey.operator.core.plan.config.ClientBuffersRule;
+import com.gomomento.valkey.operator.core.plan.config.ConnectionsRule;
 import com.gomomento.valkey.operator.core.plan.config.DirectivesRule;
 import com.gomomento.valkey.operator.core.plan.config.ModulesRule;
 import com.gomomento.valkey.operator.core.plan.config.SafeCopiesRule;
@@ -36,6 +38,7 @@ import com.gomomento.valkey.operator.core.plan.pods.RetireRule;
 import com.gomomento.valkey.operator.core.plan.pods.RollRule;
 import com.gomomento.valkey.operator.core.plan.pods.SharedObjectsRule;
 import com.gomomento.valkey.operator.core.plan.pods.UnreachableMemberRule;
+import com.gomomento.valkey.operator.core.plan.primaries.BusyScriptRule;
 import com.gomomento.valkey.operator.core.plan.primaries.FenceRule;
 import com.gomomento.valkey.operator.core.plan.primaries.HandoverRule;
 import com.gomomento.valkey.operator.core.plan.primaries.LostWritesRule;
@@ -113,6 +116,7 @@ public final class Planner {
                     new UnreachableMemberRule()),
             new Group(
                     "Failed primaries",
+                    new BusyScriptRule(),
                     new FenceRule(),
                     new TakeoverRule(),
                     new RejoinDelayRule(),
@@ -135,6 +139,7 @@ public final class Planner {
                     new AppendOnlyFileRule(),
                     new ResizeRule(),
                     new SafeCopiesRule(),
+                    new ClientBuffersRule(),
                     new ModulesRule(),
                     new UninheritedDirectivesRule()),
             new Group("Rolling updates and removals", new RollRule(), new RetireRule()),
@@ -162,6 +167,8 @@ public final class Planner {
                     new ConnectionRule()),
             // The mover starts only if no rule before it reports a problem.
             new Group("Restores and imports", new RestoreRequestRule(), new FillRule()),
+            // It has to know whether any rule before it has work to do.
+            new Group("Room for connections", new ConnectionsRule()),
             new Group("Labels and annotations", new MetadataRule(), new ClusterNoteRule(), new LeftoverRule()));
 
     private static final List<Rule> RULES =

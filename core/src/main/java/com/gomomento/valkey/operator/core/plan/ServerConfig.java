@@ -88,6 +88,9 @@ public final class ServerConfig {
     /** Directive: how much may wait for clients of each kind before the server drops them. */
     public static final String BUFFER_LIMIT = "client-output-buffer-limit";
 
+    /** Directive: how many of its latest changes a server keeps, so that a replica which was away needs no full sync. */
+    public static final String BACKLOG = "repl-backlog-size";
+
     /** Directive: what a replica does if a command of its primary fails. */
     public static final String ON_FAILED_COMMAND = LoadDirectives.ON_FAILED_COMMAND;
 
@@ -321,7 +324,9 @@ public final class ServerConfig {
         // cache.
         SortedSet<String> names = usersDirectives(pod, known);
         names.addAll(COPY_DEFAULTS.keySet());
+        names.addAll(ClientLimits.NAMES);
         names.add(BUFFER_LIMIT);
+        names.add(BACKLOG);
         names.add(PING_PERIOD);
         names.add(NodeTimeout.DIRECTIVE);
         names.add(ON_FAILED_COMMAND);
@@ -351,9 +356,11 @@ public final class ServerConfig {
         return Defaults.VALUES;
     }
 
-    /** True if the operator sets this directive by itself, at run time, for replication, a failover or the append-only file. */
-    public static boolean isOfCopies(String directive) {
+    /** True if the operator sets this directive by itself, at run time, for replication, a failover, the append-only file or its clients. */
+    public static boolean isSetByOperator(String directive) {
         return COPY_DEFAULTS.containsKey(directive)
+                || ClientLimits.NAMES.contains(directive)
+                || directive.equals(BACKLOG)
                 || directive.equals(BUFFER_LIMIT)
                 || directive.equals(PING_PERIOD)
                 || directive.equals(NodeTimeout.DIRECTIVE)

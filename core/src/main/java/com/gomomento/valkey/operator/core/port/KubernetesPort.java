@@ -118,6 +118,11 @@ public interface KubernetesPort {
         return Optional.empty();
     }
 
+    /** Returns the means to close the cluster bus with a NetworkPolicy. Without them, no cluster gets one. */
+    default Optional<BusPolicyPort> busPolicies() {
+        return Optional.empty();
+    }
+
     /** Returns the means for rollouts. Without them, a change of a ValkeyConfig or ValkeyImage reaches all its clusters at once. */
     default Optional<RolloutPort> rollouts() {
         return Optional.empty();

@@ -18,6 +18,11 @@ public interface PasswordPort {
      */
     ActionResult createPassword(ClusterDeclaration owner, Optional<SecretText> known);
 
+    /** Like {@link #createPassword}, but a Secret that the operator has created earlier gets this password. It refuses any other Secret. */
+    default ActionResult keepPassword(ClusterDeclaration owner, SecretText password) {
+        return new ActionResult.Rejected("this Kubernetes adapter can't keep a password; write spec.password again");
+    }
+
     /** Makes the cluster the owner of that Secret, or takes that owner away. It refuses a Secret that the operator did not create. */
     ActionResult ownPassword(ClusterDeclaration owner, boolean owned);
 

@@ -80,6 +80,15 @@ public interface ValkeyPort {
         return Optional.empty();
     }
 
+    /**
+     * Ends the script or the function that blocks a server ({@code SCRIPT KILL}, {@code FUNCTION KILL}). The default ends none.
+     *
+     * @return {@link ActionResult.Rejected} only if the server goes on with the script, and {@link ActionResult.AlreadyDone} if it runs none
+     */
+    default ActionResult killScript(Target server) {
+        return new ActionResult.Unknown("this Valkey adapter can't end scripts");
+    }
+
     /** Reads the load counters of all targets in parallel. Returns a sample for each target that answered. */
     default SortedMap<NodeName, LoadSample> sample(List<Target> targets) {
         return new TreeMap<>();

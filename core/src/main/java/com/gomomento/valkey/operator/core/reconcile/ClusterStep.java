@@ -25,6 +25,7 @@ import com.gomomento.valkey.operator.core.reconcile.access.AccessStep;
 import com.gomomento.valkey.operator.core.reconcile.backup.BackupStep;
 import com.gomomento.valkey.operator.core.reconcile.rescue.NodeWatch;
 import com.gomomento.valkey.operator.core.reconcile.rescue.ReplicaWatch;
+import com.gomomento.valkey.operator.core.reconcile.rescue.ScriptKills;
 import com.gomomento.valkey.operator.core.reconcile.rescue.UrgentFailovers;
 import com.gomomento.valkey.operator.core.reconcile.standalone.StandaloneShard;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
@@ -237,7 +238,10 @@ final class ClusterStep {
 
     Plan plan(Observation seen) {
         Observation observation = divergences.addTo(
-                seen, standalone.map(StandaloneShard::lastWords).orElse(List.of()), kubernetes, context);
+                ScriptKills.run(context, valkey, cluster, seen, ledger),
+                standalone.map(StandaloneShard::lastWords).orElse(List.of()),
+                kubernetes,
+                context);
         Plan first = planWith(ledger, observation);
         Plan plan = SlotSurvey.withoutOldSizes(ledger, first.ledger())
                 .map(unweighed -> planWith(unweighed, observation))

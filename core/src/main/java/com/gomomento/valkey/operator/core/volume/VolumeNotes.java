@@ -48,6 +48,9 @@ public final class VolumeNotes {
     /** Has any value once the operator has seen that the append-only file had the shard's data. */
     public static final String COMPLETE = PREFIX + "complete";
 
+    /** Has any value while the cluster that uses the volume is open to everybody. Only then does the next cluster start open on it. */
+    public static final String OPEN = PREFIX + "open";
+
     /** The UID of the deleted ValkeyCluster that has left the volume, if this cluster has taken it over. */
     public static final String LEFT_BY = PREFIX + "left-by";
 

@@ -151,6 +151,7 @@ final class BackupScene {
                         Optional.empty(),
                         List.of(),
                         List.of(),
+                        List.of(),
                         List.of()));
         Plan plan = Planner.plan(declaration, input.resolution(), observation, published, scene.ledger, scene.now);
         scene.ledger = plan.ledger();

@@ -46,6 +46,7 @@ final class ExposedPlans {
                 Optional.empty(),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of());
     }
 

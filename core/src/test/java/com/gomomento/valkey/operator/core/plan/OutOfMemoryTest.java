@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 class OutOfMemoryTest {
 
     private static final Instant KILLED_AT = Scene.NOW.minusSeconds(2);
-    private static final String ADVICE = "; raise resources.memory or lower maxmemory";
+    private static final String ADVICE =
+            "; raise resources.memory. If the data was near maxmemory, a lower maxmemory helps, too. If it was far below, look for a client"
+                    + " with a script that needs much memory, or with very many scripts, watched keys or channels";
 
     private static Optional<String> told(ClusterStatus status, String type) {
         return status.conditions().stream()

@@ -164,7 +164,8 @@ class RejoinTest {
         assertThat(said(plan)).contains(starting(started) + " once it is closed to clients");
 
         AccessReport.Users users = new AccessReport.Users(Optional.of(scene.accessFile()), List.of(started.name));
-        world.access = new AccessReport(Optional.of(users), Optional.empty(), List.of(), List.of(), List.of());
+        world.access =
+                new AccessReport(Optional.of(users), Optional.empty(), List.of(), List.of(), List.of(), List.of());
         assertThat(released(world.step())).containsExactly(started.name);
     }
 

@@ -83,7 +83,7 @@ class SpecFromPodsTest {
             AccessReport.Certificates files = new AccessReport.Certificates(
                     Optional.of("a fault"), true, Optional.empty(), Optional.empty(), serverOnly);
             AccessReport access =
-                    new AccessReport(Optional.empty(), Optional.of(files), List.of(), List.of(), List.of());
+                    new AccessReport(Optional.empty(), Optional.of(files), List.of(), List.of(), List.of(), List.of());
             assertThat(SpecFromPods.of(asking, new Observation(seen.kubernetes(), seen.reports(), access))
                             .orElseThrow()
                             .endpoint()

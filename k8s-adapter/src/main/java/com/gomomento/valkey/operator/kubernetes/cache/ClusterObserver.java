@@ -25,6 +25,7 @@ import com.gomomento.valkey.operator.core.rollout.Hold;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.BusPolicyManifest;
 import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries.BudgetSeen;
 import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries.ConfigMapSeen;
@@ -152,6 +153,7 @@ public final class ClusterObserver {
                         .toList();
             case CONFIG_MAP -> List.of(Names.serverConfig(key), Names.forClients(key, ClientObject.Connection.SUFFIX));
             case DISRUPTION_BUDGET -> List.of(Names.disruptionBudget(key));
+            case NETWORK_POLICY -> List.of(BusPolicyManifest.name(key));
             case SECRET ->
                 Stream.concat(
                                 internalSecrets(key).stream(),

@@ -15,6 +15,7 @@ import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.BackupNotes;
+import com.gomomento.valkey.operator.kubernetes.objects.BusPolicyManifest;
 import com.gomomento.valkey.operator.kubernetes.objects.ClientManifests;
 import com.gomomento.valkey.operator.kubernetes.objects.LabelSelector;
 import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
@@ -36,7 +37,10 @@ public final class Mirror {
 
     /** The kinds in which a gap stops every cluster. */
     private static final List<ResourceKind> NEEDED = Stream.of(ResourceKind.values())
-            .filter(kind -> kind != ResourceKind.CLUSTER && kind != ResourceKind.CLAIM && kind != ResourceKind.BACKUP)
+            .filter(kind -> kind != ResourceKind.CLUSTER
+                    && kind != ResourceKind.CLAIM
+                    && kind != ResourceKind.BACKUP
+                    && kind != ResourceKind.NETWORK_POLICY)
             .toList();
 
     /** The {@code target} of this module's log lines. */
@@ -60,6 +64,7 @@ public final class Mirror {
     final KindCache<MirrorEntries.BudgetSeen> budgets;
 
     final KindCache<LabelSelector> otherBudgets;
+    public final KindCache<BusPolicyManifest.Seen> networkPolicies;
     private final KindCache<Machine> machines;
 
     /** All steps share one copy until a Kubernetes node changes. */
@@ -88,6 +93,7 @@ public final class Mirror {
         secrets = cache(ResourceKind.SECRET, MirrorEntries::secret);
         budgets = cache(ResourceKind.DISRUPTION_BUDGET, MirrorEntries::budget);
         otherBudgets = cache(ResourceKind.OTHER_BUDGET, LabelSelector::ofBudget);
+        networkPolicies = cache(ResourceKind.NETWORK_POLICY, BusPolicyManifest::read);
         machines = cache(ResourceKind.MACHINE, MirrorEntries::machine);
         clusters.reduceBy(MirrorEntries.ClusterSeen::withoutSpec);
         backups.indexBy(backup -> readable(backup).map(Backup::clusterRef));
@@ -165,6 +171,11 @@ public final class Mirror {
         return gap(cluster, List.of(ResourceKind.CLAIM));
     }
 
+    /** Returns why the mirror may lack NetworkPolicies of this cluster's namespace. */
+    public Optional<String> gapInNetworkPolicies(ClusterDeclaration cluster) {
+        return gap(cluster, List.of(ResourceKind.NETWORK_POLICY));
+    }
+
     private Optional<String> gap(ClusterDeclaration cluster, List<ResourceKind> kinds) {
         String namespace = cluster.key().namespace();
         long since = clusters.since(namespace, cluster.uid()).orElseGet(System::nanoTime);
@@ -216,6 +227,7 @@ public final class Mirror {
             case SECRET -> secrets;
             case DISRUPTION_BUDGET -> budgets;
             case OTHER_BUDGET -> otherBudgets;
+            case NETWORK_POLICY -> networkPolicies;
             case MACHINE -> machines;
         };
     }

@@ -164,7 +164,7 @@ public final class MirrorAdmission {
         return object.owner()
                 .filter(owner -> switch (kind) {
                     case POD, NODE, MOVER, ENDPOINT_SLICE -> true;
-                    case SERVICE, DISRUPTION_BUDGET, CONFIG_MAP, SECRET ->
+                    case SERVICE, DISRUPTION_BUDGET, NETWORK_POLICY, CONFIG_MAP, SECRET ->
                         ClusterObserver.reads(kind, new ClusterKey(object.name().namespace(), owner.name()))
                                 .contains(object.name());
                     case CLUSTER, BACKUP, CLAIM, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> false;

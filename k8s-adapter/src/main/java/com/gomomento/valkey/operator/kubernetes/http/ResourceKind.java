@@ -23,6 +23,7 @@ public enum ResourceKind {
     SECRET("Secret", "", "v1", "secrets"),
     DISRUPTION_BUDGET("PodDisruptionBudget", "policy", "v1", "poddisruptionbudgets"),
     OTHER_BUDGET("PodDisruptionBudget", "policy", "v1", "poddisruptionbudgets"),
+    NETWORK_POLICY("NetworkPolicy", "networking.k8s.io", "v1", "networkpolicies"),
     MACHINE("Node", "", "v1", "nodes");
 
     /** The label that says who writes an EndpointSlice. */
@@ -54,7 +55,7 @@ public enum ResourceKind {
         this.version = version;
         this.plural = plural;
         this.namespaced = !kind.equals("Node");
-        this.labelled = namespaced;
+        this.labelled = namespaced && !kind.equals("NetworkPolicy");
     }
 
     public String kind() {

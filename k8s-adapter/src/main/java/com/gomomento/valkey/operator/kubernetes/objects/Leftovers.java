@@ -89,7 +89,8 @@ public final class Leftovers {
                         ? Optional.of(new Leftover.ServerConfig(note(object)))
                         : plainIf(names.apply(key).contains(name));
             case SECRET -> secret(name, key, names.apply(key));
-            case SERVICE, DISRUPTION_BUDGET -> plainIf(names.apply(key).contains(name));
+            case SERVICE, DISRUPTION_BUDGET, NETWORK_POLICY ->
+                plainIf(names.apply(key).contains(name));
             case CLUSTER, BACKUP, CLAIM -> Optional.empty();
         };
     }

@@ -165,6 +165,7 @@ public final class MirrorEntries {
                     CONFIG_MAP,
                     DISRUPTION_BUDGET,
                     OTHER_BUDGET,
+                    NETWORK_POLICY,
                     MACHINE -> Optional.empty();
         };
         return field.map(sentence -> kind.kind() + " " + object.objectName().name() + ": " + sentence);

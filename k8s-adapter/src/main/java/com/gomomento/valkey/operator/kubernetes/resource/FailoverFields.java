@@ -19,6 +19,7 @@ final class FailoverFields {
         Fields failover = spec.object("failover");
         return new FailoverPolicy(
                 failover.word("onNodeLoss", ON_NODE_LOSS).orElse(FailoverPolicy.DEFAULT.onNodeLoss()),
-                failover.integer("silenceSeconds"));
+                failover.integer("silenceSeconds"),
+                failover.integer("busySeconds").orElse(FailoverPolicy.DEFAULT.busySeconds()));
     }
 }

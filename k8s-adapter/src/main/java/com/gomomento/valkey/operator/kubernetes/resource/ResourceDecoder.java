@@ -97,6 +97,7 @@ public final class ResourceDecoder {
                                 .withSidecars(SidecarFields.declared(root.object("spec")))
                                 .withCpuLimit(OverrideFields.cpuLimit(root.object("spec")))
                                 .withOverrides(OverrideFields.allowed(root.object("spec")))
+                                .withAuthentication(root.object("spec").word("authentication", Words.AUTHENTICATION))
                                 .withDefaultSince(OverrideFields.defaultSince(root))
                                 .withGeneration(object.generation()))));
     }
@@ -168,9 +169,11 @@ public final class ResourceDecoder {
                         .withFailover(FailoverFields.of(spec))
                         .withOverrides(OverrideFields.overrides(spec))
                         .withPassword(OverrideFields.password(spec))
+                        .withAuthentication(spec.word("authentication", Words.AUTHENTICATION))
                         .withPodIds(PodFields.ids(spec))
                         .withManagedBudget(
-                                spec.word("disruptionBudget", Words.BUDGETS).orElse(true))
+                                spec.word("disruptionBudget", Words.MANAGED).orElse(true))
+                        .withManagedNetworkPolicy(spec.word("networkPolicy", Words.MANAGED))
                         .withConventions(PodFields.conventions(spec))
                         .withBackup(BackupFields.backup(spec))
                         .withMoverResources(BackupFields.moverResources(spec))

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
 
 import com.gomomento.valkey.operator.core.declare.AppliedConfig;
+import com.gomomento.valkey.operator.core.declare.Authentication;
 import com.gomomento.valkey.operator.core.declare.Selector;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration.KeyAccess;
 import com.gomomento.valkey.operator.core.model.Check;
@@ -35,8 +36,11 @@ final class Words {
     static final SortedMap<String, ZoneSpread> ZONE_SPREAD = words(ZoneSpread.values(), ZoneSpread::word);
     static final SortedMap<String, CpuLimit> CPU_LIMITS = words(CpuLimit.values(), CpuLimit::word);
 
-    /** The words for a PodDisruptionBudget that the operator keeps (true) or does not create (false). */
-    static final SortedMap<String, Boolean> BUDGETS = Check.sortedCopy(Map.of("Managed", true, "None", false));
+    static final SortedMap<String, Authentication> AUTHENTICATION =
+            words(Authentication.values(), Authentication::word);
+
+    /** The words for an object that the operator keeps (true) or does not create (false). */
+    static final SortedMap<String, Boolean> MANAGED = Check.sortedCopy(Map.of("Managed", true, "None", false));
 
     /** The words for an ACL rule that allows (true) or denies (false). */
     static final SortedMap<String, Boolean> RULE_ACCESS = Check.sortedCopy(Map.of("allow", true, "deny", false));

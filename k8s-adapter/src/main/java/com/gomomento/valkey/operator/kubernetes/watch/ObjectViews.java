@@ -43,6 +43,7 @@ public record ObjectViews(ApiServer api, Mirror mirror, Watches watches) {
             ResourceKind.ENDPOINT_SLICE,
             ResourceKind.SECRET,
             ResourceKind.DISRUPTION_BUDGET,
+            ResourceKind.NETWORK_POLICY,
             ResourceKind.CONFIG_MAP);
 
     /** See {@link ObjectView#blank}. */

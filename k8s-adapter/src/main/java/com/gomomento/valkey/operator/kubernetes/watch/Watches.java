@@ -49,8 +49,12 @@ public final class Watches implements AutoCloseable {
     private static final int ATTEMPTS_AT_START = 3;
 
     /** The operator starts even if these kinds can't be listed, because the ClusterRole of an earlier release has no right on them. */
-    private static final Set<ResourceKind> DISPENSABLE =
-            Set.of(ResourceKind.MACHINE, ResourceKind.ENDPOINT_SLICE, ResourceKind.BACKUP, ResourceKind.CLAIM);
+    private static final Set<ResourceKind> DISPENSABLE = Set.of(
+            ResourceKind.MACHINE,
+            ResourceKind.ENDPOINT_SLICE,
+            ResourceKind.BACKUP,
+            ResourceKind.CLAIM,
+            ResourceKind.NETWORK_POLICY);
 
     private final Mirror mirror;
     private final StrayPods strayPods;
@@ -92,6 +96,13 @@ public final class Watches implements AutoCloseable {
     /** True once this kind has been listed. */
     public boolean hasListed(ResourceKind kind) {
         return listed(kind).getCount() == 0;
+    }
+
+    /** Wakes all clusters, once they may be woken. */
+    public void wakeAll() {
+        if (synced()) {
+            mirror.clusterKeys().forEach(key -> wake(key, OBJECT_UPDATED));
+        }
     }
 
     private CountDownLatch listed(ResourceKind kind) {
@@ -138,7 +149,16 @@ public final class Watches implements AutoCloseable {
     /** Objects that clusters own are listed after the ValkeyClusters, so that they are charged to their cluster's budget. */
     private void runInOrder(ResourceKind kind, KindWatch<?> watch) {
         boolean owned = switch (kind) {
-            case NODE, POD, MOVER, CLAIM, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> true;
+            case NODE,
+                    POD,
+                    MOVER,
+                    CLAIM,
+                    SERVICE,
+                    ENDPOINT_SLICE,
+                    CONFIG_MAP,
+                    SECRET,
+                    DISRUPTION_BUDGET,
+                    NETWORK_POLICY -> true;
             case CLUSTER, BACKUP, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> false;
         };
         try {
@@ -199,7 +219,7 @@ public final class Watches implements AutoCloseable {
             return;
         }
         if (startedWithoutClaims) {
-            mirror.clusterKeys().forEach(key -> wake(key, OBJECT_UPDATED));
+            wakeAll();
         }
     }
 
@@ -243,7 +263,7 @@ public final class Watches implements AutoCloseable {
             case CLUSTER -> wake(Mirror.key(name), OBJECT_UPDATED);
             case CONFIG, IMAGE, ROLE -> mirror.usersOf(kind, name.name()).forEach(key -> wake(key, related));
             case MACHINE -> mirror.clustersOn(name.name()).forEach(key -> wake(key, related));
-            case OTHER_BUDGET ->
+            case OTHER_BUDGET, NETWORK_POLICY ->
                 mirror.clusters.in(name.namespace()).forEach(cluster -> wake(Mirror.key(cluster.name()), related));
             case BACKUP -> change.after().or(change::before).ifPresent(backup -> wakeClusterOf(backup, related));
             case NODE, POD, MOVER, CLAIM, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET ->

@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Writes the Secret with a generated password, and the Secret for applications. */
@@ -29,6 +30,26 @@ public record PasswordWriter(OwnedWriter writer) implements PasswordPort {
         return answer.alreadyExists()
                 ? new ActionResult.AlreadyDone()
                 : OwnedWriter.result(ResourceKind.SECRET, answer);
+    }
+
+    @Override
+    public ActionResult keepPassword(ClusterDeclaration owner, SecretText password) {
+        ActionResult created = createPassword(owner, Optional.of(password));
+        if (!(created instanceof ActionResult.AlreadyDone)) {
+            return created;
+        }
+        ObjectName name = Names.generatedPassword(owner.key());
+        Answer answer = writer.fetch(ResourceKind.SECRET, name);
+        if (!answer.successful()) {
+            return answer.asResult();
+        }
+        KubeObject secret = answer.body();
+        if (!Cached.isOwnedBy(secret, owner.uid()) && !OwnedWriter.leftOver(secret)) {
+            return OwnedWriter.foreign(ResourceKind.SECRET, name);
+        }
+        Map<String, Object> metadata = Map.of("uid", secret.uid(), "resourceVersion", secret.resourceVersion());
+        Object data = OwnedObjects.generatedPassword(owner, password).get("data");
+        return writer.merge(ResourceKind.SECRET, name, "", metadata, Map.of("data", Objects.requireNonNull(data)));
     }
 
     @Override

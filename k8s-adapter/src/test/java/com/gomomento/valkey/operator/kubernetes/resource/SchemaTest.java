@@ -219,7 +219,9 @@ class SchemaTest {
         assertThat(cluster.words("spec.storage.whenDeleted")).isEqualTo(StorageFields.WHEN_DELETED.keySet());
         assertThat(cluster.words("status.unusedVolumes[0].lostWrites")).isEqualTo(StorageFields.LOST_WRITES.keySet());
         assertThat(cluster.words("spec.resources.cpuLimit")).isEqualTo(Words.CPU_LIMITS.keySet());
-        assertThat(cluster.words("spec.disruptionBudget")).isEqualTo(Words.BUDGETS.keySet());
+        assertThat(cluster.words("spec.disruptionBudget")).isEqualTo(Words.MANAGED.keySet());
+        assertThat(cluster.words("spec.networkPolicy")).isEqualTo(Words.MANAGED.keySet());
+        assertThat(cluster.words("spec.authentication")).isEqualTo(Words.AUTHENTICATION.keySet());
         assertThat(cluster.words("status.state")).isEqualTo(Words.STATES.keySet());
         assertThat(cluster.words("status.nodes[0].role")).isEqualTo(Words.ROLES.keySet());
         assertThat(cluster.words("status.nodes[0].lifecycle")).isEqualTo(Words.LIFECYCLES.keySet());

@@ -103,6 +103,22 @@ public final class RespConnection implements AutoCloseable {
 
     /** Sends several commands at once. */
     public List<Reply> pipeline(List<List<String>> commands) throws IOException {
+        send(commands);
+        List<Reply> replies = new ArrayList<>(commands.size());
+        for (int i = 0; i < commands.size(); i++) {
+            replies.add(read());
+        }
+        return replies;
+    }
+
+    /** Sends any text, such as a part of a command. */
+    public void sendText(String text) throws IOException {
+        out.write(text.getBytes(StandardCharsets.UTF_8));
+        out.flush();
+    }
+
+    /** Sends commands, and reads no answer. */
+    public void send(List<List<String>> commands) throws IOException {
         ByteArrayOutputStream request = new ByteArrayOutputStream();
         for (List<String> command : commands) {
             write(request, "*" + command.size() + "\r\n");
@@ -115,11 +131,6 @@ public final class RespConnection implements AutoCloseable {
         }
         out.write(request.toByteArray());
         out.flush();
-        List<Reply> replies = new ArrayList<>(commands.size());
-        for (int i = 0; i < commands.size(); i++) {
-            replies.add(read());
-        }
-        return replies;
     }
 
     @Override

@@ -57,10 +57,10 @@ public final class Scenario implements AutoCloseable {
                 .build();
     }
 
-    /** The versions of which the nodes have an image, the newest first. Without conda there is no Valkey 9. */
+    /** The versions of which the nodes have an image, the newest first. */
     public static List<String> serverVersions() {
         return List.of(System.getenv()
-                .getOrDefault("VALKEY_OPERATOR_IT_SERVERS", "9.1.0 8.1.1")
+                .getOrDefault("VALKEY_OPERATOR_IT_SERVERS", "9.1.2 8.1.1")
                 .split(" "));
     }
 
@@ -165,6 +165,9 @@ public final class Scenario implements AutoCloseable {
         Map<String, Object> whole = new HashMap<>(spec);
         if (kind == ValkeyKind.CONFIG && Door.USUAL.login().isPresent()) {
             whole.putIfAbsent("acl", List.of(Door.TESTER.binding(fullRole(), "*")));
+        } else if (kind == ValkeyKind.CONFIG && !whole.containsKey("acl")) {
+            // The checks use commands that an application may not.
+            whole.putIfAbsent("authentication", "None");
         }
         GenericKubernetesResource object = Manifests.object(kind, "", name, whole);
         history.note("create " + kind.kind() + " " + name + " " + spec);

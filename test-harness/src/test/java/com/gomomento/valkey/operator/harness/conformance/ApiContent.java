@@ -92,6 +92,7 @@ final class ApiContent {
                     Content.MoverPod _,
                     Content.OfVolumes _,
                     Content.Passwords _,
+                    Content.Rotating _,
                     Content.MoverLogin _ -> throw new IllegalArgumentException(before + " is not compared");
         };
     }
@@ -211,6 +212,7 @@ final class ApiContent {
                     Content.MoverPod _,
                     Content.OfVolumes _,
                     Content.Passwords _,
+                    Content.Rotating _,
                     Content.MoverLogin _ -> throw new IllegalArgumentException(content + " is not compared");
         };
     }

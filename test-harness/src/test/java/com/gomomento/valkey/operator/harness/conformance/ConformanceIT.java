@@ -68,7 +68,7 @@ class ConformanceIT {
     private static ServerVersion version(Release release) {
         return switch (release) {
             case V8_1 -> new ServerVersion(8, 1, 1);
-            case V9_1 -> new ServerVersion(9, 1, 0);
+            case V9_1 -> new ServerVersion(9, 1, 2);
         };
     }
 }

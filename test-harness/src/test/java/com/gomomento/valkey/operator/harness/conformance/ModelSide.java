@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.harness.conformance;
 
+import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -79,7 +81,9 @@ final class ModelSide implements Side {
             case Command.Start start -> {
                 String name = "n" + servers.size();
                 Server server = network.start("10.0.0." + (servers.size() + 1), "", version, nodeTimeoutMillis);
-                server.requirePassword(PASSWORD);
+                server.acl()
+                        .set(new Account(
+                                InternalUsers.OPERATOR, List.of("on", "#" + PASSWORD.sha256Hex()), List.of("+@all")));
                 servers.add(server);
                 names.put(server.id(), name);
                 namesByIp.put(server.ip(), name);

@@ -79,7 +79,7 @@ class SamplesIT {
         if (resolution instanceof Resolution.Resolved(ClusterSpec spec)) {
             assertThat(spec.shards()).isEqualTo(3);
             assertThat(spec.replicasPerShard()).isEqualTo(1);
-            assertThat(spec.server().image()).isEqualTo("docker.io/valkey/valkey:9.1.0");
+            assertThat(spec.server().image()).isEqualTo("docker.io/valkey/valkey:9.1.2");
         }
     }
 

@@ -53,7 +53,14 @@ class DataPagesIT {
     @Test
     void tlsIsTurnedOnAndOffByImports(Scenario scenario, @TempDir Path folder)
             throws IOException, InterruptedException {
-        scenario.formed("orders", 1, 1).writeCanaries();
+        Map<String, Object> spec = new HashMap<>(Manifests.cluster(scenario.plainConfig(), 1, 1));
+        scenario.secret("orders", Map.of("password", "of orders"));
+        spec.put("password", Map.of("secretRef", Map.of("name", "orders", "key", "password")));
+        ValkeyClusterHandle orders = scenario.handle("orders")
+                .through(Door.OPEN.as("default", "of orders"))
+                .create(spec);
+        orders.awaitState("Active", Duration.ofMinutes(2));
+        orders.writeCanaries();
 
         follow(TLS_SWITCH, scenario, folder);
 

@@ -63,7 +63,7 @@ public record KeptVolumePage(Claims claims, String claim, String version, Path f
                 .replace("default", claims.cluster().namespace())
                 .replace("journal-8c04d", claim)
                 .replace("journal", claims.cluster().name())
-                .replace("valkey:9.1.0", "valkey:" + version);
+                .replace("valkey:9.1.2", "valkey:" + version);
     }
 
     private Reader reader() {

@@ -125,7 +125,7 @@ class PlatformPagesIT {
     /** Returns the manifest for this Kubernetes. Its cluster-scoped objects get the scenario's name, because scenarios run beside each other. */
     private static String local(
             String written, PlatformRules platform, Scenario scenario, Optional<Map<String, Object>> s3) {
-        String renamed = written.replace("valkey-9-1-0", scenario.namespace())
+        String renamed = written.replace("valkey-9-1-2", scenario.namespace())
                 .replace("configRef: sessions", "configRef: " + scenario.namespace())
                 .replaceAll("roleRef: (writer|cluster-client)", "roleRef: " + scenario.fullRole());
         Map<String, ObjectNode> byKind = Stream.of(renamed.split("(?m)^---$"))

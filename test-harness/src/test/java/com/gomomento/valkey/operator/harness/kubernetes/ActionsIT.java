@@ -71,7 +71,7 @@ class ActionsIT extends SharedBed {
         PodView pod = cluster.pod(member);
         assertThat(pod.phase()).isEqualTo(PodView.Phase.PENDING);
         assertThat(pod.template()).contains(member.template());
-        assertThat(pod.image()).isEqualTo("docker.io/valkey/valkey:9.1.0");
+        assertThat(pod.image()).isEqualTo("docker.io/valkey/valkey:9.1.2");
         Thread.sleep(500);
         assertThat(port.execute(cluster.declaration(), List.of(member, new CreateCredentials())))
                 .containsOnly(new AlreadyDone());

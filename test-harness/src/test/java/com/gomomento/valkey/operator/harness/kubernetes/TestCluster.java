@@ -77,8 +77,8 @@ record TestCluster(Fabric8KubernetesPort port, ClusterKey key) {
     /** A member of shard 0 on seat 0, which is small enough for any node. */
     CreateMember member(String suffix) {
         ServerSpec server = new ServerSpec(
-                "docker.io/valkey/valkey:9.1.0",
-                ServerVersion.parse("9.1.0"),
+                "docker.io/valkey/valkey:9.1.2",
+                ServerVersion.parse("9.1.2"),
                 new Resources("500m", "64Mi", 64L << 20),
                 new TreeMap<>());
         ClusterSpec spec = new ClusterSpec(key, 1, 1, 0, server, Placement.ANYWHERE, List.of(), new TreeMap<>());

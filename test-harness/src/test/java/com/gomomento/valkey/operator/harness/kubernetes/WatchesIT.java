@@ -246,7 +246,7 @@ class WatchesIT {
                 ValkeyKind.IMAGE,
                 "",
                 image,
-                Map.of("repository", "docker.io/valkey/valkey", "tag", "9.1.0", "version", "9.1.0"));
+                Map.of("repository", "docker.io/valkey/valkey", "tag", "9.1.2", "version", "9.1.2"));
         bed.eventuallyWoken(
                 ("user: related object updated: ValkeyImage.v1alpha1.valkey.gomomento.com/" + image)::equals);
         bed.admin()

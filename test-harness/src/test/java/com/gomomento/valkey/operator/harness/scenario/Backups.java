@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The ValkeyBackups, stores and movers of one scenario, as its user sees them. */
 public record Backups(Scenario scenario) {
@@ -153,6 +154,16 @@ public record Backups(Scenario scenario) {
     /** Returns a field of a ValkeyCluster's status. */
     public String status(ValkeyClusterHandle cluster, String path) {
         return get("valkeycluster/" + cluster.name(), ".status." + path);
+    }
+
+    /** Waits until the condition NeedsAttention has this text. */
+    public void awaitAdvice(ValkeyClusterHandle cluster, String part) {
+        Patience.untilNone(
+                LIMIT,
+                "the advice '" + part + "'",
+                () -> Stream.of(condition(cluster, "NeedsAttention"))
+                        .filter(advice -> !advice.contains(part))
+                        .toList());
     }
 
     /** Returns the message of a condition; empty without it. */

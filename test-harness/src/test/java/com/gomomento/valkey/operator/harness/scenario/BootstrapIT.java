@@ -17,11 +17,11 @@ class BootstrapIT {
     /** In one case calm lasts longer than the 30 s between two heartbeats, which must write nothing. */
     @ParameterizedTest(name = "{0} x {1} on server {2}, then {3} s of calm")
     @CsvSource({
-        "1, 0, 9.1.0, 10",
-        "1, 1, 9.1.0, 10",
-        "2, 0, 9.1.0, 10",
-        "3, 1, 9.1.0, 35",
-        "6, 2, 9.1.0, 20",
+        "1, 0, 9.1.2, 10",
+        "1, 1, 9.1.2, 10",
+        "2, 0, 9.1.2, 10",
+        "3, 1, 9.1.2, 35",
+        "6, 2, 9.1.2, 20",
         "3, 1, 8.1.1, 20"
     })
     void forms(int shards, int replicas, String version, int calmSeconds, Scenario scenario) {

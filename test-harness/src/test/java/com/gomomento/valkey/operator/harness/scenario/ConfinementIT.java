@@ -58,7 +58,9 @@ class ConfinementIT {
     private static final String SLICE = "apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, addressType: IPv4";
     private static final String BUDGET = "apiVersion: policy/v1, kind: PodDisruptionBudget, "
             + "spec: {minAvailable: 1, selector: {matchLabels: {app: none, " + LABEL + "}}}";
-    private static final List<String> KINDS = List.of(POD, CLAIM, SERVICE, CONFIG_MAP, SECRET, SLICE, BUDGET);
+    private static final String POLICY = "apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, "
+            + "spec: {podSelector: {matchLabels: {app: none, " + LABEL + "}}}";
+    private static final List<String> KINDS = List.of(POD, CLAIM, SERVICE, CONFIG_MAP, SECRET, SLICE, BUDGET, POLICY);
 
     @Test
     void onlyWritesToOwnObjectsAndRestrictedPodsPass(Scenario scenario, @TempDir Path folder) {
@@ -197,6 +199,7 @@ class ConfinementIT {
         trial.create("slice-service", with(object(SLICE, own), "/metadata/labels", service + "foreign"));
         trial.patch("slice-service", "endpointslice/leftover", "{metadata: {labels: {" + service + "foreign}}}");
 
+        trial.patch("policy-selector", "networkpolicy/leftover", "{spec: {podSelector: {matchLabels: null}}}");
         trial.create("budget-selector", with(object(BUDGET, own), "/spec", "selector: {}"));
         trial.patch("budget-selector", "poddisruptionbudget/leftover", "{spec: {selector: {matchLabels: null}}}");
     }

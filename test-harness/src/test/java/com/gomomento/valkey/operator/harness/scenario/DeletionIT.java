@@ -145,7 +145,7 @@ class DeletionIT {
                         "-n",
                         scenario.namespace(),
                         "get",
-                        "valkeyclusters,valkeynodes,pods,services,configmaps,secrets,poddisruptionbudgets",
+                        "valkeyclusters,valkeynodes,pods,services,configmaps,secrets,poddisruptionbudgets,networkpolicies",
                         "-o",
                         "name")
                 .lines()

@@ -27,7 +27,7 @@ class FormatFiveIT {
 
     /**
      * That release's CRD gave a cluster no replica by default, and today's gives it one. The API server has stored the earlier default, so
-     * a cluster must gain no pod, also when its manifest is applied again.
+     * a cluster must gain no pod, also when its manifest is applied again. It also stays open, while a new one is closed.
      */
     private static final class DefaultReplicas implements UpgradeFromRelease.Beside {
 
@@ -61,8 +61,10 @@ class FormatFiveIT {
                 assertThat(cluster.view().replicasPerShard()).as(name).isZero();
                 cluster.awaitState("Active", Claims.LIMIT);
                 assertThat(cluster.podNames()).hasSize(1).isEqualTo(before);
+                assertThat(cluster.addresses()).allMatch(Door.OPEN::opens);
+                new Backups(scenario).awaitAdvice(cluster, "set spec.authentication to Required to close it");
             });
-            assertThat(scenario.handle("new").podNames()).hasSizeGreaterThan(1);
+            assertThat(scenario.handle("new").addresses()).hasSizeGreaterThan(1).noneMatch(Door.OPEN::opens);
         }
 
         /** The label differs in each round, because the tools send nothing for a manifest that has not changed. */

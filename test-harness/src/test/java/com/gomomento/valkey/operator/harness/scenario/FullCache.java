@@ -80,7 +80,7 @@ final class FullCache {
                 scenario.check(cluster).replaced(lost, limit);
             });
             step("upgrade", writer, () -> {
-                scenario.change(ValkeyKind.CONFIG, config, Map.of("imageRef", scenario.image("9.1.0")));
+                scenario.change(ValkeyKind.CONFIG, config, Map.of("imageRef", scenario.image("9.1.2")));
                 cluster.awaitState("Updating", limit);
                 scenario.check(cluster).settled(limit);
             });

@@ -104,7 +104,7 @@ class InputIT {
         String image = scenario.make(
                 ValkeyKind.IMAGE,
                 scenario.namespace() + "-absent",
-                Map.of("repository", "docker.io/valkey/valkey", "tag", "9.1.0-absent", "version", "9.1.0"));
+                Map.of("repository", "docker.io/valkey/valkey", "tag", "9.1.2-absent", "version", "9.1.2"));
         String config = scenario.config("own", image, Map.of());
         ValkeyClusterHandle cluster = scenario.handle("shop").create(Manifests.cluster(config, 1, 1));
         // On a busy machine, the message first says that the kubelet has not reported the pod.

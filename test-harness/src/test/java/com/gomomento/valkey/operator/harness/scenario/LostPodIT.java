@@ -177,7 +177,9 @@ class LostPodIT {
     /** Has a server take more memory than its pod may have. */
     private static void useUpMemory(Pod pod) throws IOException {
         try (RespConnection connection = RespConnection.open(pod.getStatus().getPodIP(), Duration.ofSeconds(10))) {
-            connection.call("CONFIG", "SET", "maxmemory", "0").text();
+            connection
+                    .call("CONFIG", "SET", "maxmemory", "0", "proto-max-bulk-len", "512mb")
+                    .text();
             for (int i = 0; true; i++) {
                 Reply reply = connection.call("SETRANGE", "big:" + i, "300000000", "x");
                 boolean elsewhere = reply instanceof Reply.Failure(String error) && error.startsWith("MOVED");

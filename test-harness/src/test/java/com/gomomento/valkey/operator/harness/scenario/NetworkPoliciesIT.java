@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.harness.scenario;
 import static com.gomomento.valkey.operator.harness.scenario.PluginIT.kubectl;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.harness.logs.GuestOperator;
 import com.gomomento.valkey.operator.harness.mover.SeaweedFs;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -110,6 +111,66 @@ class NetworkPoliciesIT {
             jobs.replaced(Set.of(name(primary)));
             assertServesTheBackup(scenario, "jobs-primary");
         }
+    }
+
+    @Test
+    void theOperatorClosesTheBusUnlessSomebodyElseHasRules(Scenario scenario) throws IOException {
+        Backups status = new Backups(scenario);
+        try (EnforcedPolicies network = new EnforcedPolicies(scenario)) {
+            ValkeyClusterHandle first = closedCluster(scenario, "first");
+            Pod stranger = idlePod(scenario, network);
+            first.awaitState("Active", LIMIT);
+            Pod server = first.livePods().getFirst();
+            network.awaitRefused(stranger, at(server, 16379));
+            network.awaitOpen(stranger, at(server, 6379));
+            first.patch(Map.of("replicasPerShard", 1));
+            first.awaitState("Active", LIMIT);
+
+            // The operator's policy would open the port 6379 again.
+            network.create(DENY_ALL.replace(", Egress", "").formatted(scenario.namespace()));
+            network.awaitRefused(stranger, at(server, 6379));
+            status.awaitAdvice(first, "NetworkPolicy deny-all selects these pods");
+            ValkeyClusterHandle second = closedCluster(scenario, "second");
+            status.awaitAdvice(second, "NetworkPolicy deny-all selects these pods");
+            assertThat(policies(scenario)).containsExactly("deny-all");
+
+            kubectl(scenario, "delete networkpolicy deny-all -n");
+            second.awaitState("Active", LIMIT);
+            network.awaitRefused(stranger, at(second.livePods().getFirst(), 16379));
+            first.patch(Map.of("networkPolicy", "None"));
+            network.awaitOpen(stranger, at(server, 16379));
+            assertThat(policies(scenario)).containsExactly("second-bus");
+        }
+    }
+
+    @Test
+    void anOperatorWithoutTheRightSaysSo(Scenario scenario) {
+        scenario.bench().operator().scale(0);
+        try (GuestOperator _ = GuestOperator.start(
+                scenario,
+                "earlier-rights",
+                rules -> rules.stream()
+                        .filter(rule -> !List.of("networkpolicies").equals(rule.getResources()))
+                        .toList(),
+                Map.of("RUST_LOG", "info"))) {
+            ValkeyClusterHandle cluster = closedCluster(scenario, "shop");
+            cluster.awaitState("Active", LIMIT);
+            new Backups(scenario).awaitAdvice(cluster, "it can't list NetworkPolicies");
+            assertThat(policies(scenario)).isEmpty();
+        } finally {
+            scenario.bench().operator().scale(1);
+        }
+    }
+
+    private static ValkeyClusterHandle closedCluster(Scenario scenario, String name) {
+        return scenario.handle(name).create(Backups.spec(scenario.plainConfig(), 1, 0, Map.of("password", Map.of())));
+    }
+
+    private static List<String> policies(Scenario scenario) {
+        return kubectl(scenario, "get networkpolicies -n -o name")
+                .replaceAll("\\S+/", "")
+                .lines()
+                .toList();
     }
 
     /** The operator starts anew, because its open connections would outlast the policies. */

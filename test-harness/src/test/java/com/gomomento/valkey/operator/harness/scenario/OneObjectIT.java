@@ -10,11 +10,9 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -53,16 +51,11 @@ class OneObjectIT {
     }
 
     private static String bound(Scenario scenario, String key) {
-        String encoded = Patience.untilFound(LIMIT, BINDING, () -> secret(scenario, BINDING))
-                .getData()
-                .getOrDefault(key, "");
-        return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+        return new Binding(scenario, "shop").value(key);
     }
 
-    /** Returns the way in of an application that has just started, and knows only the URI. */
     private static Door door(Scenario scenario) {
-        String[] login = URI.create(bound(scenario, "uri")).getUserInfo().split(":", 2);
-        return Door.OPEN.as(login[0], login[1]);
+        return new Binding(scenario, "shop").door();
     }
 
     private static Standalone standalone(Scenario scenario, Map<String, Object> spec) {
@@ -109,6 +102,11 @@ class OneObjectIT {
                 .isEmpty();
 
         shop.cluster().patch(Collections.singletonMap("password", null));
+        shop.cluster().awaitState("Active", LIMIT);
+        assertThat(Door.OPEN.opens(host)).isFalse();
+        assertThat(door(scenario).opens(host)).isTrue();
+
+        shop.cluster().patch(Map.of("authentication", "None"));
         Patience.until(
                 LIMIT,
                 "an open cluster without the Secret",
@@ -149,6 +147,8 @@ class OneObjectIT {
                     "FAILOVER",
                     "BGSAVE",
                     "CLIENT PAUSE 1",
+                    "CLIENT NO-EVICT ON",
+                    "SCRIPT DEBUG YES",
                     "SHUTDOWN")) {
                 assertThat(application.call(refused.split(" ")).words())
                         .as(refused)

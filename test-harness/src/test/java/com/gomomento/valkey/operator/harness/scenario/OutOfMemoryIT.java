@@ -35,7 +35,7 @@ class OutOfMemoryIT {
 
         String kill = "pod " + only.getMetadata().getName()
                 + " ran out of memory and was killed at \\S+Z: limit \\d+ MiB, data [3-9]\\d MiB when last seen, maxmemory \\d+ MiB;"
-                + " raise resources.memory or lower maxmemory";
+                + " raise resources.memory. If the data was near maxmemory, a lower maxmemory helps, too";
         assertThat(kubectl(scenario, cluster, "describe"))
                 .containsPattern("Message: +" + kill)
                 .containsPattern("all pods were lost with their data at \\S+; the cluster comes back empty; " + kill);

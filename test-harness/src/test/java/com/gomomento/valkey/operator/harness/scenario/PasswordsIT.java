@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.gomomento.valkey.operator.core.access.TlsFiles;
-import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,6 +37,7 @@ class PasswordsIT {
                 .create(Manifests.cluster(config(scenario, version, Map.of("image", EXPORTER)), 1, 0));
         cluster.awaitState("Active", LIMIT);
         String host = cluster.addresses().getFirst();
+        Door operator = new Door(Optional.of(cluster.operatorLogin()), Optional.empty());
         Door app = Door.OPEN.as("app", "first");
         scenario.secret("app", Map.of("password", "first"));
         Map<String, Object> named = user(scenario, "app", Map.of("passwordSecretRefs", List.of(Map.of("name", "app"))));
@@ -56,9 +56,9 @@ class PasswordsIT {
             assertThatThrownBy(() -> forgotten.call("PING")).isInstanceOf(IOException.class);
             assertThat(Door.OPEN.opens(host)).isFalse();
 
-            Door operator = new Door(Optional.of(cluster.operatorLogin()), Optional.empty());
-            cluster.annotate(ClusterDeclaration.ROTATE, "closed");
             Patience.until(LIMIT, "new internal passwords", () -> !operator.opens(host));
+            // The servers keep only the exporter's last password, and it reads its file every 5 s.
+            Patience.pause(Duration.ofSeconds(8));
             users(cluster, List.of());
             closeForClientsWithoutAUsername(scenario, cluster, host);
             scrapes.assertNoFailure();
@@ -156,8 +156,9 @@ class PasswordsIT {
         return user;
     }
 
+    /** Without users, it opens the cluster. */
     private static void users(ValkeyClusterHandle cluster, List<Map<String, Object>> users) {
-        cluster.patch(Map.of("acl", users));
+        cluster.patch(Map.of("acl", users, "authentication", users.isEmpty() ? "None" : "Required"));
         cluster.awaitState("Active", LIMIT);
     }
 

@@ -42,7 +42,7 @@ class PodFieldsIT {
                 scenario.namespace(),
                 Map.of(
                         "imageRef",
-                        scenario.image("9.1.0"),
+                        scenario.image("9.1.2"),
                         "exporter",
                         Map.of(
                                 "image",
@@ -61,7 +61,7 @@ class PodFieldsIT {
 
         // This image has nothing to start.
         scenario.change(
-                ValkeyKind.CONFIG, config, Map.of("exporter", Map.of("image", "docker.io/valkey/valkey:9.1.0")));
+                ValkeyKind.CONFIG, config, Map.of("exporter", Map.of("image", "docker.io/valkey/valkey:9.1.2")));
         cluster.awaitMessage("container exporter", LIMIT);
         Set<String> before = cluster.podNames();
         scenario.faults().delete(cluster.member(0, false));

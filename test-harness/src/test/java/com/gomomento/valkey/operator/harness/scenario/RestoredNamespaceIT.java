@@ -19,7 +19,7 @@ class RestoredNamespaceIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final String KINDS =
-            "pods,valkeynodes,services,endpointslices,configmaps,secrets,poddisruptionbudgets,persistentvolumeclaims";
+            "pods,valkeynodes,services,endpointslices,configmaps,secrets,poddisruptionbudgets,networkpolicies,persistentvolumeclaims";
 
     @Test
     void anAutoscaledClusterComesBackFromItsBackup(Scenario scenario, @TempDir Path folder) throws Exception {

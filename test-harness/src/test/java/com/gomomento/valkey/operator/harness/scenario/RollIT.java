@@ -72,7 +72,7 @@ class RollIT {
         checks.settled(FORMING);
         Canaries canaries = cluster.writeCanaries();
         try (Writer writer = cluster.startWriter()) {
-            scenario.change(ValkeyKind.CONFIG, config, Map.of("imageRef", scenario.image("9.1.0")));
+            scenario.change(ValkeyKind.CONFIG, config, Map.of("imageRef", scenario.image("9.1.2")));
             cluster.awaitState("Updating", FORMING);
             checks.settled(ROLLING);
             writer.stop();
@@ -80,7 +80,7 @@ class RollIT {
             assertThat(writer.failures()).isEmpty();
         }
         canaries.assertAll();
-        assertThat(cluster.view().version()).isEqualTo("9.1.0");
+        assertThat(cluster.view().version()).isEqualTo("9.1.2");
         assertThat(scenario.history().statuses("shop"))
                 .extracting(ClusterView::message)
                 .anyMatch(message -> message.startsWith("rolling update, 1 of 4 pods done"))

@@ -48,7 +48,7 @@ class StalledRollIT {
         String absent = scenario.make(
                 ValkeyKind.IMAGE,
                 scenario.namespace() + "-absent",
-                Map.of("repository", "docker.io/valkey/valkey", "tag", "9.1.0-absent", "version", "9.1.0"));
+                Map.of("repository", "docker.io/valkey/valkey", "tag", "9.1.2-absent", "version", "9.1.2"));
         scenario.change(ValkeyKind.CONFIG, scenario.plainConfig(), Map.of("imageRef", absent));
         assertThat(cluster.awaitMessage("cannot start: ", TELLING).state()).isEqualTo("Updating");
         Patience.throughout(

@@ -59,7 +59,7 @@ class StatusIT {
         assertThat(nodes.subList(1, nodes.size()))
                 .hasSize(2)
                 .allMatch(line -> line.matches(
-                        "shop-[0-9a-f]{5} +shop +0 +(primary|replica) +Active +[0-9.]+ +\\w+ +\\S+:9.1.0 *"));
+                        "shop-[0-9a-f]{5} +shop +0 +(primary|replica) +Active +[0-9.]+ +\\w+ +\\S+:9.1.2 *"));
     }
 
     private static List<String> get(Scenario scenario, String kind, String... options) {

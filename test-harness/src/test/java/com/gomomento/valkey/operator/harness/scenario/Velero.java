@@ -19,7 +19,7 @@ record Velero(Kubectl kubectl, Path folder, List<ObjectNode> objects) {
 
     /** The kinds with a priority, and then the others by their names. */
     private static final String KINDS = "persistentvolumeclaims,serviceaccounts,secrets,configmaps,pods,services,"
-            + "endpointslices,poddisruptionbudgets,valkeybackups,valkeyclusters,valkeynodes";
+            + "endpointslices,networkpolicies,poddisruptionbudgets,valkeybackups,valkeyclusters,valkeynodes";
 
     /** Reads the objects. Their volumes outlive the namespace from now on, in place of snapshots. */
     static Velero backUp(Scenario scenario, Path folder) {

@@ -109,7 +109,7 @@ class KeyByKeyIT extends RealServers {
         SlotSet slot = SlotSet.of(data.slot(sender));
         assertThat(mixed.run(mixed.moving(sender, receiver, slot, MoveSlots.Method.KEY_BY_KEY)))
                 .isInstanceOfSatisfying(
-                        Rejected.class, it -> assertThat(it.reason()).contains("9.1.0", "8.1.1"));
+                        Rejected.class, it -> assertThat(it.reason()).contains("9.1.2", "8.1.1"));
         mixed.awaitFormed(2);
         assertThat(data.contents(sender)).isEqualTo(before);
     }

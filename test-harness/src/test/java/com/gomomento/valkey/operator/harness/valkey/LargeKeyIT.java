@@ -100,7 +100,7 @@ class LargeKeyIT extends RealServers {
         rejected(settle(SLOW), SHOWN, " MiB, slot 3300, database 0)", "accept the pause with cluster-node-timeout");
         rejected(settle(MoveLimits.NONE.withMemory(32 << 20)), SHOWN, "raise resources.memory");
         target().call("CONFIG", "SET", "proto-max-bulk-len", "1mb");
-        rejected(settle(MoveLimits.NONE), SHOWN, "raise proto-max-bulk-len");
+        rejected(settle(MoveLimits.NONE), SHOWN, "proto-max-bulk-len and client-query-buffer-limit");
         target().call("CONFIG", "SET", "proto-max-bulk-len", "512mb");
         onlyItsSlotStays();
         cluster.awaitFormed(2);

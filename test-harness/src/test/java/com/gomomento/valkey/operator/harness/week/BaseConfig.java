@@ -39,7 +39,7 @@ final class BaseConfig implements AutoCloseable {
     }
 
     private GenericKubernetesResource object() {
-        return Manifests.object(ValkeyKind.CONFIG, "", name, Map.of("valkey", directives));
+        return Manifests.object(ValkeyKind.CONFIG, "", name, Map.of("valkey", directives, "authentication", "None"));
     }
 
     @Override

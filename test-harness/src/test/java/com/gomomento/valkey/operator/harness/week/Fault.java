@@ -17,7 +17,9 @@ enum Fault {
     CONTROL_DOWN,
     /** A Kubernetes node loses its power without a word or is cut off, and comes back later. */
     SILENT_NODE,
-    POWER_CUT;
+    POWER_CUT,
+    /** A client of a primary has one of the habits of {@code RudeClient}. */
+    RUDE_CLIENT;
 
     /** True if it hits all clusters of the Kubernetes at once. */
     boolean isShared() {

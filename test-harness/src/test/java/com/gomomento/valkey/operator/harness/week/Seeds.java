@@ -42,7 +42,7 @@ final class Seeds {
         List<List<Enum<?>>> pairs = coverage.missing();
         Map<List<Enum<?>>, Integer> index = new HashMap<>();
         pairs.forEach(pair -> index.put(pair, index.size()));
-        List<BitSet> weeks = LongStream.range(Week.FIRST_WITH_SET_UP, Week.FIRST_WITH_SET_UP + CANDIDATES)
+        List<BitSet> weeks = LongStream.range(Week.FIRST_WITH_RUDE_CLIENTS, Week.FIRST_WITH_RUDE_CLIENTS + CANDIDATES)
                 .mapToObj(seed -> {
                     BitSet bits = new BitSet();
                     Week.draw(seed)
@@ -56,7 +56,7 @@ final class Seeds {
 
         while (weeks.stream().anyMatch(week -> !week.isEmpty())) {
             BitSet best = Collections.max(weeks, Comparator.comparingInt(BitSet::cardinality));
-            seeds.add(Week.FIRST_WITH_SET_UP + weeks.indexOf(best));
+            seeds.add(Week.FIRST_WITH_RUDE_CLIENTS + weeks.indexOf(best));
             BitSet covered = (BitSet) best.clone();
             weeks.forEach(week -> week.andNot(covered));
         }

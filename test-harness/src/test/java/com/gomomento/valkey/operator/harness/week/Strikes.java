@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.harness.scenario.HostProcesses;
 import com.gomomento.valkey.operator.harness.scenario.Kubectl;
 import com.gomomento.valkey.operator.harness.scenario.NetworkCut;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
+import com.gomomento.valkey.operator.harness.scenario.RudeClient;
 import com.gomomento.valkey.operator.harness.scenario.ValkeyClusterHandle;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Does the faults that hit one cluster, and notes in its {@link Cost} whom they hit. Each returns when the fault is over. */
 record Strikes(Tenant tenant, Day day, Cost cost) {
@@ -54,6 +56,7 @@ record Strikes(Tenant tenant, Day day, Cost cost) {
                 free.run();
             }
             case DELETED_OBJECT -> deleteObject();
+            case RUDE_CLIENT -> misbehave();
             case STORE_DOWN, CONTROL_DOWN, SILENT_NODE, POWER_CUT ->
                 throw new IllegalArgumentException(day + " is for WeekRun");
         }
@@ -99,6 +102,35 @@ record Strikes(Tenant tenant, Day day, Cost cost) {
             tenant.scenario().bench().machines().remove(pod.getSpec().getNodeName(), file);
             cost.isOver();
         };
+    }
+
+    private void misbehave() {
+        Pod pod = victim(one -> isPrimary(one) && one.getStatus().getPodIP() != null);
+        // The operator rightly waits for a human if a script that has written blocks the only copy.
+        boolean copied = day.before().replicas() > 0 && day.after().replicas() > 0;
+        RudeClient.Habit habit = day.choose(
+                "habit",
+                Stream.of(RudeClient.Habit.values())
+                        .filter(one -> one != RudeClient.Habit.FLOODS)
+                        .filter(one -> copied || one != RudeClient.Habit.WRITES_FOR_EVER)
+                        .toList());
+        if (habit.isScript() || habit == RudeClient.Habit.LEAKS_CONNECTIONS) {
+            cost.disturbs(List.of(pod));
+        }
+        if (habit == RudeClient.Habit.WRITES_FOR_EVER) {
+            cost.mayEnd(pod);
+        }
+        tell("a client of " + name(pod) + " " + habit);
+        String host = pod.getStatus().getPodIP();
+        try (RudeClient _ = new RudeClient(habit, host, tenant.door())) {
+            last();
+            if (habit.isScript()) {
+                Patience.until(
+                        LIMIT,
+                        "the script to end",
+                        () -> processes(pod).isEmpty() || tenant.door().opens(host));
+            }
+        }
     }
 
     private void deleteObject() {

@@ -135,7 +135,10 @@ final class Tenant implements AutoCloseable {
             return;
         }
         scenario.history().note("remove all users");
-        applyCluster(spec -> spec.remove("acl"));
+        applyCluster(spec -> {
+            spec.remove("acl");
+            spec.put("authentication", "None");
+        });
         Door open = new Door(Optional.empty(), door.tls());
         Patience.until(
                 Checks.LIMIT,

@@ -27,6 +27,9 @@ record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
     /** Lower seeds draw no changes of the set-up, so that the weeks which are known to find certain faults stay as they are. */
     static final long FIRST_WITH_SET_UP = 100_000;
 
+    /** Lower seeds draw no rude clients, for the same reason. Neither does the first week of the guides. */
+    static final long FIRST_WITH_RUDE_CLIENTS = 200_000;
+
     private static final List<Guide> GUIDES = List.of(Guide.values());
     private static final int CLUSTERS = 4;
 
@@ -49,10 +52,14 @@ record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
                 .filter(operation -> !ofGuides || operation != Operation.SWITCH_VOLUMES)
                 .filter(operation -> changesSetUp || !operation.changesSetUp())
                 .toList();
+        boolean rude = seed >= FIRST_WITH_RUDE_CLIENTS && seed != FIRST_OF_GUIDES;
+        List<Fault> faults = Arrays.stream(Fault.values())
+                .filter(fault -> rude || fault != Fault.RUDE_CLIENT)
+                .toList();
         List<List<Day>> clusters =
                 shapes.stream().<List<Day>>map(_ -> new ArrayList<>()).toList();
         for (int day = 0; day < DAYS; day++) {
-            Fault ofDay = pick(Arrays.stream(Fault.values()), random);
+            Fault ofDay = pick(faults.stream(), random);
             for (int i = 0; i < shapes.size(); i++) {
                 Shape shape = shapes.get(i);
                 List<Day> days = clusters.get(i);
@@ -62,8 +69,7 @@ record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
                 Fault fault = ofDay.isShared()
                         ? ofDay
                         : pick(
-                                Arrays.stream(Fault.values())
-                                        .filter(kind -> !kind.isShared() && kind.suits(shape, operation)),
+                                faults.stream().filter(kind -> !kind.isShared() && kind.suits(shape, operation)),
                                 random);
                 days.add(Day.draw(shape, operation, fault, random));
                 shapes.set(i, operation.after(shape));

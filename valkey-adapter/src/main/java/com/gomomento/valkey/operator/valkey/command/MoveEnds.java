@@ -21,6 +21,7 @@ record MoveEnds(ValkeyCommands executor) {
     private static final String NODE_TIMEOUT = "cluster-node-timeout";
     private static final String LONGEST_ARGUMENT = "proto-max-bulk-len";
     private static final String LONGEST_COMMAND = "client-query-buffer-limit";
+    private static final String ALL_BUFFERS = "maxmemory-clients";
 
     private static final Pattern MODULE = Pattern.compile("(?m)^module:name=([^,\\r\\n]*),ver=(-?\\d{1,10}),");
     private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d{1,10}):keys=");
@@ -31,7 +32,8 @@ record MoveEnds(ValkeyCommands executor) {
                 server,
                 List.of(
                         List.of("INFO", "modules"),
-                        ReportReader.configGet(Set.of(DATABASES, NODE_TIMEOUT, LONGEST_ARGUMENT, LONGEST_COMMAND))),
+                        ReportReader.configGet(
+                                Set.of(DATABASES, NODE_TIMEOUT, LONGEST_ARGUMENT, LONGEST_COMMAND, ALL_BUFFERS))),
                 StandardCharsets.ISO_8859_1);
         SortedMap<String, Long> modules = new TreeMap<>();
         MODULE.matcher(SlotMove.text(replies.getFirst()))
@@ -40,15 +42,22 @@ record MoveEnds(ValkeyCommands executor) {
         SortedMap<String, Long> numbers = new TreeMap<>();
         List<String> words = SlotMove.texts(replies.getLast());
         for (int i = 0; i + 1 < words.size(); i += 2) {
-            numbers.put(words.get(i), SlotMove.number(new Reply.Text(words.get(i + 1))));
+            // Only maxmemory-clients can be a percentage.
+            String value = words.get(i + 1);
+            long number = SlotMove.number(new Reply.Text(value.replace("%", "")));
+            numbers.put(
+                    words.get(i), value.endsWith("%") ? server.now().memory().maxBytes() / 100 * number : number);
         }
+        long longest = Math.min(numbers.getOrDefault(LONGEST_ARGUMENT, 0L), numbers.getOrDefault(LONGEST_COMMAND, 0L));
+        // The source is a client of the target, which counts a large value twice.
+        long buffers = numbers.getOrDefault(ALL_BUFFERS, 0L);
         return new MoveCheck.End(
                 server.target().name(),
                 // Before 9.0 a cluster has one database, and no such directive.
                 numbers.getOrDefault(DATABASES, 1L),
                 modules,
                 Duration.ofMillis(numbers.getOrDefault(NODE_TIMEOUT, 0L)),
-                Math.min(numbers.getOrDefault(LONGEST_ARGUMENT, 0L), numbers.getOrDefault(LONGEST_COMMAND, 0L)),
+                buffers == 0 ? longest : Math.min(longest, buffers / 2),
                 server.now().memory().residentBytes());
     }
 

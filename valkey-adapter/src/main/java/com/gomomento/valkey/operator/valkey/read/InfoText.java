@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.valkey.read;
 
+import com.gomomento.valkey.operator.core.observe.ClientCounts;
 import com.gomomento.valkey.operator.core.observe.LoadDetails;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Fork;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Load;
@@ -113,7 +114,14 @@ public final class InfoText {
                 LoadDetails.NONE
                         .withAppendOnlyFile(appendOnlyFile())
                         .withHistory(history())
+                        .withClients(clients())
                         .withSnapshotFailed(find("rdb_last_bgsave_status").equals(Optional.of("err"))));
+    }
+
+    private ClientCounts clients() throws MalformedReply {
+        return new ClientCounts(
+                orZero("connected_clients") + orZero("connected_slaves") + orZero("cluster_connections"),
+                orZero("evicted_clients") + orZero("client_output_buffer_limit_disconnections"));
     }
 
     /** From the sections {@code replication} and {@code stats}. A server without an earlier stream has -1 as its second offset. */

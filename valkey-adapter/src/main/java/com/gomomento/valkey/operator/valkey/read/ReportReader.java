@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 /** Turns the answers to one observation into a report. */
 public final class ReportReader {
 
-    static final List<String> INFO =
-            List.of("INFO", "server", "replication", "persistence", "memory", "stats", "modules", "keyspace");
+    static final List<String> INFO = List.of(
+            "INFO", "server", "clients", "replication", "persistence", "memory", "stats", "modules", "keyspace");
 
     /** The questions for every node, in one round trip. {@link #read} expects the answers in this order. */
     static final List<List<String>> QUESTIONS = List.of(

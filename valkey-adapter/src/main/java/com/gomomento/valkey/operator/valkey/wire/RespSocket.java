@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.valkey.wire;
 
+import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.valkey.tls.TlsSockets;
 import java.io.EOFException;
@@ -22,8 +23,8 @@ public final class RespSocket implements AutoCloseable {
     /** A valkey-server's replies to a login and to the commands after it are shorter than this. */
     private static final int LONGEST_LINE = 1024;
 
-    /** Lets {@code CLIENT LIST} show whose connection this is. */
-    static final List<String> NAME = List.of("CLIENT", "SETINFO", "LIB-NAME", "valkey-operator");
+    private static final List<String> NAME = List.of("CLIENT", "SETINFO", "LIB-NAME", "valkey-operator");
+    private static final List<String> NO_EVICT = List.of("CLIENT", "NO-EVICT", "ON");
 
     /** A server gets this long to answer, even if a pause of this process used up the limit before the question was sent. */
     private static final Duration LEAST_PATIENCE = Duration.ofMillis(200);
@@ -57,9 +58,12 @@ public final class RespSocket implements AutoCloseable {
         return List.of("AUTH", user, target.password().reveal());
     }
 
-    /** Returns the login for a connection that stays open, so that {@code CLIENT LIST} shows whose it is. */
+    /**
+     * Returns the first commands of a connection that stays open. They let {@code CLIENT LIST} show whose it is, and exempt the operator's from
+     * {@code maxmemory-clients}. Only the answer to the login matters.
+     */
     public List<List<String>> introduction(String user) {
-        return List.of(login(user), NAME);
+        return user.equals(InternalUsers.OPERATOR) ? List.of(login(user), NAME, NO_EVICT) : List.of(login(user), NAME);
     }
 
     public void send(List<List<String>> commands) throws IOException {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,7 +33,9 @@ public final class SocketProbe {
         try {
             socket.connect(target.port(), limit);
             awaitsLogin = true;
-            socket.send(List.of(socket.login(user), List.of("PING"), RespSocket.NAME));
+            List<List<String>> commands = new ArrayList<>(socket.introduction(user));
+            commands.add(1, List.of("PING"));
+            socket.send(commands);
             String login = socket.line(end);
             awaitsLogin = false;
             if (login.startsWith("-")) {
@@ -46,7 +49,9 @@ public final class SocketProbe {
             if (pong.startsWith("-LOADING")) {
                 return Optional.of(new Unreachable(Reason.LOADING, words(pong, target)));
             }
-            socket.line(end);
+            for (int read = 2; read < commands.size(); read++) {
+                socket.line(end);
+            }
             socket.waitWithoutLimit();
             return Optional.empty();
         } catch (IOException e) {

@@ -50,7 +50,7 @@ class LateProcessTest {
             try (Socket operator = server.accept()) {
                 BufferedReader words =
                         new BufferedReader(new InputStreamReader(operator.getInputStream(), StandardCharsets.UTF_8));
-                operator.getOutputStream().write("+OK\r\n+PONG\r\n+OK\r\n".getBytes(StandardCharsets.UTF_8));
+                operator.getOutputStream().write("+OK\r\n+PONG\r\n+OK\r\n+OK\r\n".getBytes(StandardCharsets.UTF_8));
                 assertThat(words.lines().anyMatch("INFO"::equals)).isTrue();
                 occupyAllCarriers(Duration.ofSeconds(3));
                 operator.getOutputStream().write("+OK\r\n".getBytes(StandardCharsets.UTF_8));

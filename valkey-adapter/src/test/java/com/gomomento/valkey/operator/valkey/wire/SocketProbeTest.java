@@ -63,8 +63,8 @@ class SocketProbeTest {
 
     @Test
     void findsNothingWrongWithAGoodAnswer() throws IOException {
-        assertThat(knock("+OK\r\n+PONG\r\n+OK\r\n", 0)).isEmpty();
-        assertThat(knock("+OK\r\n-MASTERDOWN Link with MASTER is down\r\n+OK\r\n", 0))
+        assertThat(knock("+OK\r\n+PONG\r\n+OK\r\n+OK\r\n", 0)).isEmpty();
+        assertThat(knock("+OK\r\n-MASTERDOWN Link with MASTER is down\r\n+OK\r\n-NOPERM\r\n", 0))
                 .isEmpty();
     }
 

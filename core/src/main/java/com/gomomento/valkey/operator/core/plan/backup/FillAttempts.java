@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.plan.ClientLimits;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -139,10 +140,11 @@ record FillAttempts(FillSource.Known source, Optional<MoverShards> shards, Situa
                 .hex();
     }
 
-    /** Leaves out the directives for copies, which change with each resize and would repeat a refused restore for ever. */
+    /** Leaves out the directives that change with each resize, and would repeat a refused restore for ever. A longer string may let it pass. */
     private static List<Map.Entry<String, String>> lasting(SortedMap<String, String> directives) {
         return directives.entrySet().stream()
-                .filter(directive -> !ServerConfig.isOfCopies(directive.getKey()))
+                .filter(directive -> !ServerConfig.isSetByOperator(directive.getKey())
+                        || directive.getKey().equals(ClientLimits.LONGEST_STRING))
                 .toList();
     }
 }

@@ -40,6 +40,7 @@ public final class AccessRule implements Rule.Repair {
     public void apply(Situation situation, Draft draft) {
         AccessReport access = situation.cluster().access();
         access.reasons().forEach(reason -> draft.because(reason.kind(), reason.text()));
+        access.advice().forEach(draft::advise);
         if (!situation.isStuck()
                 && access.reasons().stream().anyMatch(reason -> reason.kind() == Reason.Kind.PROGRESS)) {
             draft.wakeWithin(POLL);

@@ -159,7 +159,7 @@ public final class DirectivesRule implements Rule.Change {
         Set<String> users = member.pod().map(config::notedNames).orElse(Set.of());
         member.answer()
                 .ifPresent(answer -> answer.directives().forEach((name, value) -> {
-                    boolean askedAnyway = ServerConfig.isOfCopies(name)
+                    boolean askedAnyway = ServerConfig.isSetByOperator(name)
                             || Announcement.DIRECTIVES.contains(name)
                             || LoadDirectives.NAMES.contains(name)
                             || (ServerConfig.defaults().containsKey(name) && RunningDirectives.noted(member));

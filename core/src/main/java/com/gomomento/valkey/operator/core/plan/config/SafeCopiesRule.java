@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.config;
 
 import com.gomomento.valkey.operator.core.model.Resources;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
@@ -10,7 +11,9 @@ import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
+import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.SlowSyncs;
@@ -25,7 +28,7 @@ import java.util.regex.Pattern;
 /**
  * Gap: an unplanned full sync, such as after a replica was cut off, could get a server OOM-killed.
  *
- * <p>Action: set the operator's defaults for full syncs at run time. A primary that lacks memory lets its replicas wait until it has more.
+ * <p>Action: set the operator's defaults for full syncs at run time, and a backlog that follows the memory. A primary that lacks memory lets its replicas wait until it has more.
  * Full syncs that keep failing wait longer each time.
  *
  * <p>Evidence: what the server reports. Directives that the user has set are left alone.
@@ -47,6 +50,12 @@ public final class SafeCopiesRule implements Rule.Repair {
     private static final String CLOSED = "60";
 
     private static final String OPEN = "0";
+
+    /** Valkey's own {@code repl-backlog-size}. */
+    private static final long USUAL_BACKLOG = 10 << 20;
+
+    private static final long LARGEST_BACKLOG = 512 << 20;
+    private static final long BACKLOGS_IN_MAXMEMORY = 20;
 
     private static final Pattern OF_REPLICAS = Pattern.compile("(?:replica|slave)\\s(\\d+)");
 
@@ -72,6 +81,7 @@ public final class SafeCopiesRule implements Rule.Repair {
         // The pods of earlier releases have started without it.
         wanted.put(ServerConfig.PING_PERIOD, Long.toString(PingPeriod.DEFAULT_SECONDS));
         buffer(member, told, situation).ifPresent(limit -> wanted.put(ServerConfig.BUFFER_LIMIT, limit));
+        backlog(member, told, situation).ifPresent(bytes -> wanted.put(ServerConfig.BACKLOG, Long.toString(bytes)));
 
         // A server that does not report a directive does not know it.
         wanted.entrySet()
@@ -98,6 +108,24 @@ public final class SafeCopiesRule implements Rule.Repair {
         String present = told.getOrDefault(ServerConfig.BUFFER_LIMIT, "");
         return ServerConfig.replicaBuffer(situation.spec().server().directives(), left)
                 .filter(wanted -> !wanted.equals(present) && !amount(wanted).equals(amount(present)));
+    }
+
+    /** Returns the size of the backlog. It counts as data, so a shard that may not evict keys gives it up before it would refuse writes. */
+    private static Optional<Long> backlog(Member member, SortedMap<String, String> told, Situation situation) {
+        Optional<Member> owner = situation.shardOf(member).owner();
+        if (owner.isEmpty() || situation.isSetByUser(ServerConfig.BACKLOG, member)) {
+            return Optional.empty();
+        }
+        NodeReport.MemoryUse memory = owner.get().answer().orElseThrow().memory();
+        boolean small = Long.toString(USUAL_BACKLOG).equals(told.get(ServerConfig.BACKLOG));
+        long share = memory.maxBytes() / BACKLOGS_IN_MAXMEMORY;
+        // The two thresholds are further apart than the backlog is large, so that its own size does not switch it.
+        boolean crowded = !MemoryFit.evicts(situation.spec().resolved())
+                && memory.usedBytes() > memory.maxBytes() - (small ? 3 : 1) * share;
+        return Optional.of(
+                crowded || Filling.of(situation).isPresent()
+                        ? USUAL_BACKLOG
+                        : Math.clamp(share, USUAL_BACKLOG, LARGEST_BACKLOG));
     }
 
     /** Returns the first number that stands for replicas in a buffer limit. Servers list all kinds of clients. */

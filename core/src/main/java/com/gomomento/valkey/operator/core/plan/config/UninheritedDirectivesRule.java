@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.config;
 
 import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
+import com.gomomento.valkey.operator.core.plan.ClientLimits;
 import com.gomomento.valkey.operator.core.plan.RequiredReplica;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -59,6 +60,7 @@ public final class UninheritedDirectivesRule implements Rule.Repair {
                 .removeIf(directive -> ServerConfig.defaults()
                         .getOrDefault(directive.getKey(), directive.getValue())
                         .equals(directive.getValue()));
+        changed.remove(ClientLimits.IDLE, ClientLimits.IDLE_WHILE_FULL);
         if (primary.hasVolume() && RequiredReplica.isOn(primary.answer().orElseThrow())) {
             changed.remove(RequiredReplica.DIRECTIVE);
         }

@@ -31,15 +31,12 @@ public final class Defaults {
             list-compress-depth 0
             list-max-listpack-size -2
             loglevel notice
-            maxclients 10000
-            maxmemory-clients 0
             maxmemory-eviction-tenacity 10
             maxmemory-policy noeviction
             maxmemory-samples 5
             min-replicas-max-lag 10
             min-replicas-to-write 0
             notify-keyspace-events
-            proto-max-bulk-len 536870912
             set-max-intset-entries 512
             set-max-listpack-entries 128
             set-max-listpack-value 64

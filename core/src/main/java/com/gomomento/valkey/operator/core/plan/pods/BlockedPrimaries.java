@@ -46,11 +46,8 @@ public final class BlockedPrimaries {
     }
 
     private static boolean isBlockedPrimary(Member member) {
-        boolean runsScript = member.report() instanceof NodeReport.Unreachable silence
-                && silence.reason() == NodeReport.Unreachable.Reason.COMPLAINS
-                && silence.detail().contains("BUSY");
         return member.silent()
-                && (member.hangs() || runsScript)
+                && (member.hangs() || member.report().runsScript())
                 && !member.hasVolume()
                 && member.role().equals(Optional.of(Role.PRIMARY));
     }

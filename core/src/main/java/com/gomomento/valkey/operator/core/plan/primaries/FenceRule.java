@@ -40,7 +40,8 @@ public final class FenceRule implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         for (Member member : situation.members().values()) {
-            if (!member.silent()) {
+            // BusyScriptRule deals with a server that answers BUSY. Its replicas miss it, but it is within reach.
+            if (!member.silent() || member.report().runsScript()) {
                 continue;
             }
             if (UnreachablePrimary.isOnLostNodeAndMissed(member, situation)) {

@@ -64,6 +64,7 @@ public final class InputFaults {
                 joined(Stream.concat(
                         unusableUser(spec)
                                 .or(() -> Downgrade.refusal(spec, declaration.uid(), observation, before))
+                                .or(() -> BrokenUpgrade.refusal(spec, declaration, before))
                                 .or(() -> MemoryRisk.refusal(spec, declaration, observation))
                                 .or(() -> ModuleDrops.refusal(spec, declaration, observation, proven))
                                 .stream(),

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.ClientLimits;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer;
 import com.gomomento.valkey.operator.core.plan.Markers;
@@ -175,7 +176,9 @@ public final class RunningDirectives {
         if (!words.isEmpty()) {
             SortedMap<String, String> told = told(member);
             words.forEach((name, value) -> {
-                if (told.containsKey(name) && !value.equals(told.get(name))) {
+                if (told.containsKey(name)
+                        && !value.equals(told.get(name))
+                        && !ClientLimits.makesRoom(name, told.get(name), value)) {
                     drifted.add(name);
                 }
             });

@@ -35,7 +35,8 @@ public record MemoryKills(List<Kill> all, List<KilledPod> unpublished) {
     private static final int MAX_TOLD = 10;
 
     private static final String BREAK = "; ";
-    private static final String ADVICE = "raise resources.memory or lower maxmemory";
+    private static final String ADVICE =
+            "raise resources.memory. If the data was near maxmemory, a lower maxmemory helps, too. If it was far below, look for a client with a script that needs much memory, or with very many scripts, watched keys or channels";
     private static final Pattern TIME = Pattern.compile("\\d{4}-[\\d-]+T[\\d:.]+Z");
 
     /** A clause of the message, and the time that it names. */

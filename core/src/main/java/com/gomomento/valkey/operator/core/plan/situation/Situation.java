@@ -245,6 +245,14 @@ public record Situation(
                 .collect(Collectors.toSet());
     }
 
+    /** True if the user has set a directive for a member: in the spec in force, or in the one that its server runs with. */
+    public boolean isSetByUser(String directive, Member member) {
+        return spec().server().directives().containsKey(directive)
+                || member.pod()
+                        .filter(pod -> usersDirectives(pod).contains(directive))
+                        .isPresent();
+    }
+
     /** Returns the first shard of the spec in which a member is being replaced, if there is one. */
     public Optional<Shard> replacingShard() {
         return shards.values().stream()

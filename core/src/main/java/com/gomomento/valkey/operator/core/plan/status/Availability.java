@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.situation.BusyScripts;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.List;
@@ -49,6 +50,7 @@ final class Availability {
                 .servedInAll()
                 .minus(refusing)
                 .minus(missed)
+                .minus(BusyScripts.slots(situation))
                 .plus(serving)
                 .equals(SlotSet.ALL)) {
             return new ClusterStatus.Condition(ClusterStatus.AVAILABLE, true, "Serving", "");

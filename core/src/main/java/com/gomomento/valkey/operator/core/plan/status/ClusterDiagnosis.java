@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.ClientLimits;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
@@ -125,21 +126,25 @@ final class ClusterDiagnosis {
     private static void tellSlowSyncs(Situation situation, Draft draft) {
         for (Shard shard : situation.shards().values()) {
             shard.owner()
-                    .ifPresent(
-                            primary -> shard.standing().stream()
-                                    .filter(replica -> replica.loads()
-                                            || (replica.live() && !replica.inSync() && !replica.is(primary)))
-                                    .forEach(
-                                            replica -> SlowSyncs.overdueSince(replica, primary, situation)
-                                                    .ifPresent(
-                                                            since -> draft.because(
-                                                                    Reason.Kind.BLOCKED,
-                                                                    "replica " + replica.name()
-                                                                            + " has not finished a full sync from "
-                                                                            + primary.name() + " since "
-                                                                            + since.truncatedTo(ChronoUnit.SECONDS)
-                                                                            + "; the logs of both pods have the cause, often a client-output-buffer-limit or repl-timeout that is too small"))));
+                    .ifPresent(primary -> shard.standing().stream()
+                            .filter(replica ->
+                                    replica.loads() || (replica.live() && !replica.inSync() && !replica.is(primary)))
+                            .forEach(replica -> SlowSyncs.overdueSince(replica, primary, situation)
+                                    .ifPresent(since -> draft.because(
+                                            Reason.Kind.BLOCKED,
+                                            "replica " + replica.name()
+                                                    + " has not finished a full sync from "
+                                                    + primary.name() + " since "
+                                                    + since.truncatedTo(ChronoUnit.SECONDS)
+                                                    + causeOfSlowSync(primary)))));
         }
+    }
+
+    private static String causeOfSlowSync(Member primary) {
+        return ClientLimits.isFull(primary.answer().orElseThrow())
+                ? ", because clients hold all connections of " + primary.name()
+                        + "; find the client that leaks them with CLIENT LIST"
+                : "; the logs of both pods have the cause, often a client-output-buffer-limit or repl-timeout that is too small";
     }
 
     private static void tellClosedPort(Situation situation, Draft draft) {

@@ -182,6 +182,10 @@ final class MemberDiagnosis {
             draft.progress(Draft.Rank.ASIDE, "pod " + member.name() + " is loading its data");
             return;
         }
+        if (member.report().runsScript()) {
+            // BusyScriptRule tells of it.
+            return;
+        }
         Instant since = situation.missing().silentSince(member);
         boolean unready = situation.isOnUnreadyMachine(member);
         String machine = member.machine()

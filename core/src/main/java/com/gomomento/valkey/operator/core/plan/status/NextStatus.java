@@ -56,7 +56,7 @@ public final class NextStatus {
                 withState(
                         state,
                         !situation.hasBeenActive() && !allServed(situation),
-                        message,
+                        state == ClusterState.ACTIVE ? Passwords.whereToFind(situation) : message,
                         conditions(situation, state, backup, draft)),
                 serving,
                 nodes,

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.ExporterLogins;
 import com.gomomento.valkey.operator.core.access.PasswordHistory;
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.SecretText;
@@ -36,6 +37,16 @@ final class Passwords {
         String paused = situation.spec().paused() ? "; no password ends while the cluster is paused" : "";
         return Optional.of(new ClusterStatus.Condition(
                 "OldPasswordValid", true, "GracePeriod", String.join("; ", first(sentences)) + paused));
+    }
+
+    /** Says where a password is that the spec does not name, because its user may not expect one. Otherwise it returns the empty text. */
+    static String whereToFind(Situation situation) {
+        boolean implied = situation.metadata().annotation(Password.IMPLIED).isPresent()
+                && situation.cluster().kubernetes().details().binding().isPresent();
+        return implied
+                ? "the password is in Secret "
+                        + Password.bindingSecret(situation.metadata().key())
+                : "";
     }
 
     /** Returns a sentence for each user that is of no use as it is declared, and for an exporter that servers refuse. */

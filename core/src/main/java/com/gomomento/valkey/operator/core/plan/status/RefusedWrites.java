@@ -34,8 +34,7 @@ final class RefusedWrites {
             first(situation, answer -> isFull(answer.memory()))
                     .ifPresent(member ->
                             draft.advise("pod " + member.name() + " has reached maxmemory and may not evict keys, so it"
-                                    + " refuses writes; raise resources.memory or set maxmemory-policy; if it has little data, limit the"
-                                    + " buffers of slow clients with maxmemory-clients"));
+                                    + " refuses writes; raise resources.memory or set maxmemory-policy"));
         }
     }
 

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
@@ -48,6 +49,12 @@ public final class VolumeNotesRule implements Rule.Repair {
             }
             SortedMap<String, String> notes = seen(volume, situation, draft);
             notes.putAll(draft.volumes().notes(volume));
+            if (notes.containsKey(VolumeNotes.POSITION) || VolumeNotes.has(volume, VolumeNotes.POSITION)) {
+                situation
+                        .inputs()
+                        .accessFile()
+                        .ifPresent(file -> notes.put(VolumeNotes.OPEN, Account.isOpen(file.users()) ? "true" : ""));
+            }
             notes.entrySet().removeIf(note -> note.getValue().equals(VolumeNotes.text(volume, note.getKey())));
             boolean owned = situation
                     .spec()

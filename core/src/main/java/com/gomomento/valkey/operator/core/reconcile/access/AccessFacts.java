@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile.access;
 
+import com.gomomento.valkey.operator.core.access.AccessLedger;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -19,6 +20,7 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.reconcile.step.Observations;
+import com.gomomento.valkey.operator.core.reconcile.step.WithoutUsers;
 import com.gomomento.valkey.operator.core.volume.Start;
 import java.time.Instant;
 import java.util.List;
@@ -35,6 +37,7 @@ import java.util.TreeSet;
  * @param fill the restore or import that the status tells of, unless it is finished
  * @param published the cluster's status
  * @param stored the declaration that the status stores as the last valid one
+ * @param withoutUsers what holds if the spec has no users; empty if the ports can't close such a cluster
  */
 record AccessFacts(
         ClusterDeclaration declaration,
@@ -43,9 +46,14 @@ record AccessFacts(
         SortedMap<NodeName, Reachable> servers,
         Optional<Fill> fill,
         Optional<ClusterStatus> published,
-        Optional<ClusterDeclaration> stored) {
+        Optional<ClusterDeclaration> stored,
+        Optional<WithoutUsers> withoutUsers) {
 
-    static AccessFacts of(KubernetesPort.Present cluster, SortedMap<NodeName, NodeReport> reports) {
+    static AccessFacts of(
+            KubernetesPort kubernetes,
+            KubernetesPort.Present cluster,
+            SortedMap<NodeName, NodeReport> reports,
+            AccessLedger known) {
         return new AccessFacts(
                 cluster.declaration(),
                 cluster.catalog(),
@@ -53,7 +61,15 @@ record AccessFacts(
                 Observations.answering(reports),
                 cluster.published().flatMap(ClusterStatus::unfinishedFill),
                 cluster.published(),
-                SpecInForce.stored(cluster.published()).map(StoredSpec::declaration));
+                SpecInForce.stored(cluster.published()).map(StoredSpec::declaration),
+                WithoutUsers.canBeClosed(kubernetes)
+                        ? Optional.of(WithoutUsers.of(cluster, known.file()))
+                        : Optional.empty());
+    }
+
+    /** True if a spec without users may leave the cluster open. */
+    boolean mayBeOpen() {
+        return withoutUsers.orElse(WithoutUsers.OPEN) == WithoutUsers.OPEN;
     }
 
     /** True if the written spec or the one in force takes backups. */

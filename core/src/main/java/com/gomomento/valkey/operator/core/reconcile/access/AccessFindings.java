@@ -17,6 +17,7 @@ final class AccessFindings {
     private final ClusterKey key;
     private final List<Reason> reasons = new ArrayList<>();
     private final List<Journal.Entry> warnings = new ArrayList<>();
+    private final List<String> advice = new ArrayList<>();
     private final Set<NodeName> awaitingFiles = new TreeSet<>();
 
     AccessFindings(ClusterKey key) {
@@ -25,6 +26,10 @@ final class AccessFindings {
 
     void because(Reason reason) {
         reasons.add(reason);
+    }
+
+    void advise(String sentence) {
+        advice.add(sentence);
     }
 
     void warn(String target, String message, Object... fields) {
@@ -41,6 +46,6 @@ final class AccessFindings {
     }
 
     AccessReport report(Optional<AccessReport.Users> users, Optional<AccessReport.Certificates> tls) {
-        return new AccessReport(users, tls, reasons, warnings, List.copyOf(awaitingFiles));
+        return new AccessReport(users, tls, reasons, warnings, List.copyOf(awaitingFiles), advice);
     }
 }

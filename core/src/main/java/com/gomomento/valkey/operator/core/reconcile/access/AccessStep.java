@@ -35,7 +35,7 @@ public final class AccessStep {
         if (cluster.view().isCollected(declaration)) {
             return new Result(AccessReport.NONE, ledger);
         }
-        AccessFacts facts = AccessFacts.of(cluster, reports);
+        AccessFacts facts = AccessFacts.of(kubernetes, cluster, reports, ledger.access());
         AccessFindings findings = new AccessFindings(context.key());
         ChangeGate gate = new ChangeGate(kubernetes, cluster);
         GatedSecretWriter secrets = new GatedSecretWriter(
@@ -61,12 +61,19 @@ public final class AccessStep {
                 ? Optional.of(usable)
                 : Optional.empty();
         Optional<AccessReport.Users> ofUsers = users.map(step -> step.run(spec, secrets));
-        ClusterDeclaration inForce =
-                faulty || findings.refusesInput() ? facts.stored().orElse(declaration) : declaration;
+        ClusterDeclaration inForce = faulty || findings.refusesInput()
+                ? SpecInForce.stored(cluster.published())
+                        .map(valid -> valid.inPlaceOf(declaration))
+                        .orElse(declaration)
+                : declaration;
         Optional<AccessReport.Certificates> ofTls = tls.map(step -> step.run(inForce, secrets));
         ofUsers.ifPresent(report -> kubernetes
                 .passwords()
-                .ifPresent(port -> new BindingStep(port, facts, secrets, findings).run(inForce, report)));
+                .ifPresent(port ->
+                        new BindingStep(port, facts, secrets, findings).run(inForce, spec.isPresent(), report)));
+        ofUsers.ifPresent(report -> kubernetes
+                .busPolicies()
+                .ifPresent(port -> new BusPolicyStep(port, facts, secrets, findings).run(inForce, report)));
         Ledger next = ledger.withAccess(new AccessLedger(
                 users.map(UsersStep::checks).orElse(known.users()),
                 users.map(UsersStep::rulings).orElse(known.rulings()),

@@ -29,18 +29,23 @@ record BindingStep(PasswordPort port, AccessFacts facts, GatedSecretWriter secre
      * Makes the writes that are due.
      *
      * @param inForce the declaration whose {@code spec.password} counts
+     * @param usable false while the written spec is not in force
      */
-    void run(ClusterDeclaration inForce, AccessReport.Users users) {
+    void run(ClusterDeclaration inForce, boolean usable, AccessReport.Users users) {
         ClusterDeclaration owner = facts.declaration();
         String name = Password.bindingSecret(owner.key());
         Optional<Catalog.Secret> present = facts.view().details().binding();
-        if (inForce.details().password().isEmpty()) {
-            if (present.isPresent()) {
+        secrets.tellRefusal(FirstChoices.IMPLICATION);
+        Optional<Password> asked = Password.of(inForce, facts.catalog());
+        if (asked.isEmpty()) {
+            // A password that is only dropped stays.
+            boolean ended = facts.withoutUsers().isEmpty() || Password.isRuledOut(inForce, facts.catalog());
+            if (present.isPresent() && usable && ended) {
                 write("delete Secret " + name, "deleting Secret for applications", () -> port.deleteBinding(owner));
             }
             return;
         }
-        Password password = inForce.details().password().get();
+        Password password = asked.get();
         if (password.secretRef().isEmpty()) {
             keepGenerated();
         }

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.access.ExporterLogins;
 import com.gomomento.valkey.operator.core.access.PasswordHistory;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
@@ -82,7 +83,20 @@ final class FileToStore {
                         facts.view().rotation(),
                         cluster.reach().mode())
                 .with(AclFile.PASSWORD_HISTORY, (fromSpec ? ofSpec : stored.at(now)).text());
-        return exporters.addTo(file, ExporterLogins.address(cluster.endpoint(Optional.empty()), cluster.key()));
+        return exporters.addTo(
+                withExposure(file, credentials),
+                ExporterLogins.address(cluster.endpoint(Optional.empty()), cluster.key()));
+    }
+
+    /** Notes the password of the replicas in the write that closes a cluster, and for as long as it is in use. {@code CONFIG GET} has shown it to everybody. */
+    private AclFile withExposure(AclFile file, Credentials credentials) {
+        String hash = credentials.replication().sha256Hex();
+        boolean exposed = facts.withoutUsers().isPresent()
+                && last.filter(before -> Account.isOpen(before.users())
+                                || before.further(AclFile.EXPOSED_PASSWORD).equals(hash))
+                        .isPresent()
+                && !Account.isOpen(file.users());
+        return file.with(AclFile.EXPOSED_PASSWORD, exposed ? hash : "");
     }
 
     private List<PasswordHistory.Source> sources() {
@@ -94,8 +108,8 @@ final class FileToStore {
     /** The password of {@code spec.password} is one source wherever it is kept. So the old one also gets its grace period if the field names another Secret. */
     private PasswordHistory.Source source(DeclaredUsers.Reference reference) {
         UserDeclaration user = reference.user();
-        boolean ofField = facts.declaration().details().password().isPresent()
-                && user.username().equals(Account.DEFAULT);
+        boolean ofField = user.username().equals(Account.DEFAULT)
+                && Password.of(facts.declaration(), facts.catalog()).isPresent();
         return new PasswordHistory.Source(
                 user.username(),
                 ofField ? "" : reference.key().name(),

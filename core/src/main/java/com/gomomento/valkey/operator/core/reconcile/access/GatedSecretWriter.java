@@ -52,14 +52,22 @@ final class GatedSecretWriter {
 
     /** Tells users why the last request with this key has failed, if it has. */
     void tellRefusal(String key) {
-        Optional.ofNullable(refusals.get(key))
-                .ifPresent(last -> findings.because(AccessMessages.refused(key, last.reason())));
+        refusal(key).ifPresent(reason -> findings.because(AccessMessages.refused(key, reason)));
+    }
+
+    Optional<String> refusal(String key) {
+        return Optional.ofNullable(refusals.get(key)).map(Ledger.Refusal::reason);
     }
 
     /** Like {@link #write(SecretWrite)}, for any request. {@code key} names it in messages, and {@code line} is logged if it is applied. */
     boolean write(String key, Journal.Entry line, Supplier<ActionResult> request) {
-        Optional<Ledger.Refusal> refusal = Optional.ofNullable(refusals.get(key));
         tellRefusal(key);
+        return attempt(key, line, request);
+    }
+
+    /** Like {@link #write(String, Journal.Entry, Supplier)}, but a refusal does not go into the status. */
+    boolean attempt(String key, Journal.Entry line, Supplier<ActionResult> request) {
+        Optional<Ledger.Refusal> refusal = Optional.ofNullable(refusals.get(key));
         if (refusal.filter(last -> last.holdsAt(context.now())).isPresent() || !gate.isOpenOnFreshInputs()) {
             return false;
         }

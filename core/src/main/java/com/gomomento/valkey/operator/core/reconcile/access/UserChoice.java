@@ -2,7 +2,9 @@ package com.gomomento.valkey.operator.core.reconcile.access;
 
 import com.gomomento.valkey.operator.core.access.AccessLedger;
 import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.access.BrokenCommands;
 import com.gomomento.valkey.operator.core.access.ServerUsers;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.AclFile;
@@ -56,12 +58,12 @@ record UserChoice(List<String> clients, boolean settled) {
     }
 
     /** Chooses the users that most of these servers have. Returns empty if nobody knows which users are right. */
-    static Optional<UserChoice> ofMostServers(Wanted wanted, Collection<ServerUsers> servers) {
+    static Optional<UserChoice> ofMostServers(Wanted wanted, Collection<ServerUsers> servers, ClusterMode mode) {
         List<List<String>> lists = servers.stream()
                 .filter(users -> !users.accounts().isEmpty())
                 .map(users -> users.accounts().stream()
                         .filter(account -> !account.internal())
-                        .map(Account::line)
+                        .map(account -> BrokenCommands.forFile(account, mode).line())
                         .toList())
                 .toList();
         Optional<List<String>> most =

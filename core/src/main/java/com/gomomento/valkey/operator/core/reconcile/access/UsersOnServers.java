@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.reconcile.access;
 import com.gomomento.valkey.operator.core.access.AccessLedger;
 import com.gomomento.valkey.operator.core.access.AccessMessages;
 import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.access.BrokenCommands;
 import com.gomomento.valkey.operator.core.access.ServerUsers;
 import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
@@ -299,7 +300,8 @@ final class UsersOnServers {
         Optional<SecretText> replication = facts.view().credentials().map(Credentials::replication);
         SortedMap<NodeName, ServerUsers.Changes> changes = new TreeMap<>();
         listed.forEach((name, users) -> {
-            Optional<List<Account>> asListed = users.changeable() ? rulings.asListed(name, accounts) : Optional.empty();
+            Optional<List<Account>> asListed =
+                    users.changeable() ? rulings.asListed(name, safeOn(name, accounts)) : Optional.empty();
             if (asListed.isEmpty()) {
                 return;
             }
@@ -317,6 +319,14 @@ final class UsersOnServers {
             }
         });
         return changes;
+    }
+
+    private List<Account> safeOn(NodeName server, List<Account> accounts) {
+        String version = Objects.requireNonNull(facts.servers().get(server)).version();
+        return accounts.stream()
+                .map(account -> BrokenCommands.deny(
+                        account, version, facts.declaration().reach().mode()))
+                .toList();
     }
 
     private SortedMap<NodeName, ActionResult> send(SortedMap<NodeName, ServerUsers.Changes> changes) {

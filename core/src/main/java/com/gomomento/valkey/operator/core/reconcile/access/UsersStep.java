@@ -8,6 +8,9 @@ import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.access.Ruling;
 import com.gomomento.valkey.operator.core.access.ServerUsers;
 import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
@@ -21,6 +24,7 @@ import com.gomomento.valkey.operator.core.port.UsersPort;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
 import com.gomomento.valkey.operator.core.reconcile.step.Context;
+import com.gomomento.valkey.operator.core.reconcile.step.WithoutUsers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +70,7 @@ final class UsersStep {
                 .flatMap(_ -> spec)
                 .map(usable -> judge(toStore.users(usable)))
                 .orElseGet(UserChoice.Unusable::new);
+        spec.flatMap(this::advice).ifPresent(findings::advise);
         Optional<UserChoice> choice = view.credentials().flatMap(_ -> choose(wanted));
         if (choice.isEmpty()) {
             return new AccessReport.Users(view.aclFile(), List.of());
@@ -79,7 +84,7 @@ final class UsersStep {
         Set<NodeName> members = facts.members();
         Set<NodeName> lagging = new TreeSet<>(members);
         proven.forEach(lagging::remove);
-        rotate(credentials, stored, lagging, secrets);
+        rotate(credentials, file, stored, lagging, secrets);
         // Other messages tell of a server that starts or is silent, if it has these users as far as anybody knows.
         lagging.removeIf(name -> !facts.servers().containsKey(name) && facts.notes(name, fingerprint));
         if (!lagging.isEmpty()) {
@@ -89,11 +94,33 @@ final class UsersStep {
                 held ? view.aclFile() : Optional.of(file), stored ? proven : List.of(), servers.leftClosed());
     }
 
+    /** Returns a sentence if the user {@code default} is not what the spec alone would make of it. */
+    private Optional<String> advice(ClusterSpec spec) {
+        ClusterDeclaration cluster = facts.declaration();
+        if (spec.acl().isEmpty()) {
+            boolean unasked = facts.withoutUsers().equals(Optional.of(WithoutUsers.OPEN))
+                    && cluster.details().authentication().isEmpty()
+                    && !DeclaredUsers.isOpenInConfig(cluster, facts.catalog());
+            return unasked ? Optional.of(AccessMessages.stillOpen()) : Optional.empty();
+        }
+        boolean kept = spec.acl().size() > 1
+                && cluster.details().password().isEmpty()
+                && Password.of(cluster, facts.catalog()).isPresent();
+        return kept
+                ? Optional.of(AccessMessages.keptPassword(Password.bindingSecret(cluster.key())))
+                : Optional.empty();
+    }
+
     private void rotate(
-            Credentials credentials, boolean fileIsStored, Set<NodeName> lagging, GatedSecretWriter secrets) {
+            Credentials credentials,
+            AclFile file,
+            boolean fileIsStored,
+            Set<NodeName> lagging,
+            GatedSecretWriter secrets) {
         KubernetesView view = facts.view();
         String asked = facts.declaration().rotation();
-        if (!Rotation.isDue(asked, credentials, view.rotation())) {
+        if (!Rotation.isDue(asked, credentials, view.rotation())
+                && file.further(AclFile.EXPOSED_PASSWORD).isEmpty()) {
             return;
         }
         // The mover's password derives from the operator's, so it would have to begin again.
@@ -104,8 +131,9 @@ final class UsersStep {
         Set<NodeName> awaited = new TreeSet<>(lagging);
         awaited.addAll(facts.startingFromVolumes());
         findings.because(AccessMessages.rotating(awaited));
-        boolean everywhere = fileIsStored && view.credentialsStored() && awaited.isEmpty();
-        Rotation.step(asked, credentials, view.rotation(), everywhere).ifPresent(secrets::write);
+        if (fileIsStored && view.credentialsStored() && awaited.isEmpty()) {
+            secrets.write(Rotation.step(credentials, view.rotation()));
+        }
     }
 
     SortedMap<NodeName, AccessLedger.UsersCheck> checks() {
@@ -121,7 +149,9 @@ final class UsersStep {
     }
 
     private Optional<UserChoice> choose(UserChoice.Wanted wanted) {
-        return UserChoice.of(wanted, facts, servers.checks()).or(() -> UserChoice.ofMostServers(wanted, sample()));
+        return UserChoice.of(wanted, facts, servers.checks())
+                .or(() -> UserChoice.ofMostServers(
+                        wanted, sample(), facts.declaration().reach().mode()));
     }
 
     private UserChoice.Wanted judge(List<AclUser> users) {
@@ -132,7 +162,7 @@ final class UsersStep {
             return new UserChoice.Unusable();
         }
         if (users.isEmpty()) {
-            return new UserChoice.Accepted(lines);
+            return facts.mayBeOpen() ? new UserChoice.Accepted(lines) : new UserChoice.Unusable();
         }
         List<Account> accounts = Account.parseAll(String.join("\n", lines));
         if (!rulings.judged(accounts)) {

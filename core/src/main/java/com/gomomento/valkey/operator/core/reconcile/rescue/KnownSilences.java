@@ -80,6 +80,11 @@ record KnownSilences(ValkeyPort port, Predicate<Target> silent) implements Valke
     }
 
     @Override
+    public ActionResult killScript(Target server) {
+        return port.killScript(server);
+    }
+
+    @Override
     public Optional<FailoverPort> failovers() {
         return port.failovers();
     }

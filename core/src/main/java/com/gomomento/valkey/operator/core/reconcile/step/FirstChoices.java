@@ -1,13 +1,15 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.access.Binding;
+import com.gomomento.valkey.operator.core.access.BusPolicy;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
+import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
 import com.gomomento.valkey.operator.core.declare.DefaultConfig;
 import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.objects.Marks;
-import com.gomomento.valkey.operator.core.objects.Metadata;
 import com.gomomento.valkey.operator.core.objects.ObjectRef;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ObjectAction;
@@ -16,19 +18,22 @@ import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
-import com.gomomento.valkey.operator.core.port.ObjectPort;
 import com.gomomento.valkey.operator.core.port.PasswordPort;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Writes what a spec leaves to the operator: the name of the default ValkeyConfig, and a generated password. The spec can't be resolved
- * without them, so a plan would call the cluster Invalid. If a write fails, the step goes on, and repairs use the last valid spec.
+ * Writes what a spec leaves to the operator: the name of the default ValkeyConfig, whether it has a password and a NetworkPolicy, and a generated password. The spec can't be resolved
+ * without some of them, so a plan would call the cluster Invalid. If a write fails, the step goes on, and repairs use the last valid spec.
  */
 public final class FirstChoices {
+
+    /** The key under which the ledger has a refusal to note that a cluster has a password. */
+    public static final String IMPLICATION = "note the generated password in an annotation of the ValkeyCluster";
 
     private final KubernetesPort kubernetes;
     private final Journal journal;
@@ -50,7 +55,13 @@ public final class FirstChoices {
     public static Result run(KubernetesPort kubernetes, Present cluster, Ledger ledger, Journal journal, Instant now) {
         FirstChoices choices = new FirstChoices(kubernetes, cluster, ledger, journal, now);
         if (ChangeGate.isOpen(cluster.declaration()) && !cluster.view().isCollected(cluster.declaration())) {
-            kubernetes.objects().ifPresent(choices::noteConfig);
+            if (kubernetes.objects().isPresent()) {
+                choices.noteConfig();
+                choices.noteNewCluster();
+            }
+            if (WithoutUsers.canBeClosed(kubernetes)) {
+                choices.notePassword();
+            }
             kubernetes.passwords().ifPresent(choices::createPassword);
         }
         return new Result(choices.cluster, choices.ledger);
@@ -61,41 +72,117 @@ public final class FirstChoices {
         return "create Secret " + Password.generatedSecret(cluster);
     }
 
-    private void noteConfig(ObjectPort port) {
+    private void noteConfig() {
         ClusterDeclaration owner = cluster.declaration();
         DefaultConfig.toNote(owner, cluster.catalog(), SpecInForce.stored(cluster.published()))
-                .ifPresent(name -> {
-                    ObjectAction mark = new ObjectAction.Mark(
-                            new ObjectRef(ObjectRef.Kind.CLUSTER, owner.key().name(), owner.uid(), ""),
-                            "the name of its ValkeyConfig",
-                            Marks.Change.setting(Metadata.of(Map.of(), Map.of(DefaultConfig.CHOICE, name))));
-                    if (write(mark.key(), () -> port.run(owner, List.of(mark)).getFirst())) {
-                        journal.record(ActionJournal.of(
-                                Journal.Level.INFO,
-                                owner.key(),
-                                ActionJournal.CONTROLLER,
-                                "keeping ValkeyConfig",
-                                "config",
-                                name));
-                    }
-                });
+                .filter(name -> annotate(mark("the name of its ValkeyConfig", DefaultConfig.CHOICE, Optional.of(name))))
+                .ifPresent(name -> journal.record(ActionJournal.of(
+                        Journal.Level.INFO,
+                        owner.key(),
+                        ActionJournal.CONTROLLER,
+                        "keeping ValkeyConfig",
+                        "config",
+                        name)));
+    }
+
+    private void noteNewCluster() {
+        ClusterDeclaration owner = cluster.declaration();
+        if (kubernetes.busPolicies().isPresent()
+                && BusPolicy.suits(owner)
+                && !owner.requests().containsKey(BusPolicy.MANAGED)
+                && owner.formedAt().isEmpty()) {
+            annotate(mark("that it gets a NetworkPolicy", BusPolicy.MANAGED, Optional.of("managed")));
+        }
+    }
+
+    /** A password stays when its field is dropped or a user is added, because applications still log in with it. */
+    private void notePassword() {
+        ClusterDeclaration owner = cluster.declaration();
+        boolean noted = owner.requests().containsKey(Password.IMPLIED);
+        if (owner.details().password().isPresent()) {
+            if (noted
+                    && WithoutUsers.lastValid(cluster)
+                            .flatMap(DeclarationDetails::password)
+                            .isPresent()) {
+                imply(Optional.empty());
+            }
+        } else if (Password.isRuledOut(owner, cluster.catalog())) {
+            // The Secret for applications goes once that spec is in force.
+            if (noted && cluster.view().details().binding().isEmpty()) {
+                imply(Optional.empty());
+            }
+        } else if (!noted && needsPassword() && keepOwnPassword()) {
+            imply(Optional.of("generated"));
+        }
+    }
+
+    private boolean needsPassword() {
+        ClusterDeclaration owner = cluster.declaration();
+        return DeclaredUsers.areKnown(owner, cluster.catalog())
+                && (DeclaredUsers.listed(owner, cluster.catalog()).isEmpty()
+                        ? WithoutUsers.of(cluster, ledger.access().file()) == WithoutUsers.PASSWORD
+                        : WithoutUsers.hasHadPassword(cluster));
+    }
+
+    /** Copies the password of a dropped {@code secretRef}, whose Secret may go, too. Returns false while that has not worked. */
+    private boolean keepOwnPassword() {
+        ClusterDeclaration owner = cluster.declaration();
+        Optional<SecretText> own = WithoutUsers.lastValid(cluster)
+                .flatMap(DeclarationDetails::password)
+                .flatMap(Password::secretRef)
+                .flatMap(_ -> cluster.view().details().binding())
+                .flatMap(Binding::password);
+        return own.isEmpty()
+                || write(IMPLICATION, () -> kubernetes.passwords().orElseThrow().keepPassword(owner, own.get()))
+                        .filter(result -> ActionJournal.error(result).isEmpty())
+                        .isPresent();
+    }
+
+    private void imply(Optional<String> value) {
+        ObjectAction mark = mark("whether it has a generated password", Password.IMPLIED, value);
+        write(IMPLICATION, () -> run(mark));
+    }
+
+    private ObjectAction mark(String what, String annotation, Optional<String> value) {
+        ClusterDeclaration owner = cluster.declaration();
+        return new ObjectAction.Mark(
+                new ObjectRef(ObjectRef.Kind.CLUSTER, owner.key().name(), owner.uid(), ""),
+                what,
+                new Marks.Change(new TreeMap<>(), new TreeMap<>(Map.of(annotation, value))));
+    }
+
+    private boolean annotate(ObjectAction mark) {
+        return isApplied(write(mark.key(), () -> run(mark)));
+    }
+
+    private ActionResult run(ObjectAction action) {
+        return kubernetes
+                .objects()
+                .orElseThrow()
+                .run(cluster.declaration(), List.of(action))
+                .getFirst();
+    }
+
+    private static boolean isApplied(Optional<ActionResult> result) {
+        return result.filter(ActionResult.Applied.class::isInstance).isPresent();
     }
 
     private void createPassword(PasswordPort port) {
         ClusterDeclaration owner = cluster.declaration();
         String name = Password.generatedSecret(owner.key());
-        if (!generates(owner)
+        if (!generates(Password.of(owner, cluster.catalog()))
                 || cluster.catalog().secrets().containsKey(name)
                 || cluster.catalog().tenant().unreadSecret(name).isPresent()) {
             return;
         }
         // If somebody has deleted the Secret, applications still use its password. A new one would lock them out.
-        boolean wasGenerated = SpecInForce.stored(cluster.published())
-                .filter(spec -> !generates(spec.declaration()))
+        boolean wasGenerated = WithoutUsers.lastValid(cluster)
+                .flatMap(DeclarationDetails::password)
+                .flatMap(Password::secretRef)
                 .isEmpty();
         Optional<SecretText> known =
                 wasGenerated ? cluster.view().details().binding().flatMap(Binding::password) : Optional.empty();
-        if (write(creation(owner.key()), () -> port.createPassword(owner, known))) {
+        if (isApplied(write(creation(owner.key()), () -> port.createPassword(owner, known)))) {
             journal.record(ActionJournal.of(
                     Journal.Level.INFO,
                     owner.key(),
@@ -106,18 +193,15 @@ public final class FirstChoices {
         }
     }
 
-    private static boolean generates(ClusterDeclaration cluster) {
-        return cluster.details()
-                .password()
-                .filter(password -> password.secretRef().isEmpty())
-                .isPresent();
+    private static boolean generates(Optional<Password> password) {
+        return password.isPresent() && password.get().secretRef().isEmpty();
     }
 
-    /** Sends a request unless it was refused a moment ago, and reads the cluster again. Returns true if this request has made the change. */
-    private boolean write(String key, Supplier<ActionResult> request) {
+    /** Sends a request, and reads the cluster again. Returns empty if the request was refused a moment ago, and is not sent. */
+    private Optional<ActionResult> write(String key, Supplier<ActionResult> request) {
         Ledger.Refusal refusal = ledger.refusals().get(key);
         if (refusal != null && refusal.holdsAt(now)) {
-            return false;
+            return Optional.empty();
         }
         ClusterDeclaration owner = cluster.declaration();
         ActionResult result = request.get();
@@ -130,6 +214,6 @@ public final class FirstChoices {
                 && fresh.declaration().uid().equals(owner.uid())) {
             cluster = fresh;
         }
-        return result instanceof ActionResult.Applied;
+        return Optional.of(result);
     }
 }

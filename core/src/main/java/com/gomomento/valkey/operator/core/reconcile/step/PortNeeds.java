@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
 
+import com.gomomento.valkey.operator.core.declare.Authentication;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
@@ -38,6 +39,11 @@ public final class PortNeeds {
                                 kubernetes.passwords().isPresent()
                                         && valkey.users().isPresent(),
                                 "this program does not support spec.password"),
+                        new Need(
+                                spec.authentication().equals(Optional.of(Authentication.REQUIRED)),
+                                WithoutUsers.canBeClosed(kubernetes)
+                                        && valkey.users().isPresent(),
+                                "this program does not support spec.authentication Required"),
                         // A shard whose data is on a volume would look lost.
                         new Need(
                                 missesVolumes,

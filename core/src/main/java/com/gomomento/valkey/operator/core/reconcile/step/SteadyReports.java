@@ -2,12 +2,14 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Beliefs;
+import com.gomomento.valkey.operator.core.observe.ClientCounts;
 import com.gomomento.valkey.operator.core.observe.LoadDetails;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Load;
 import com.gomomento.valkey.operator.core.observe.NodeReport.MemoryUse;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
+import com.gomomento.valkey.operator.core.plan.ClientLimits;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +67,8 @@ public final class SteadyReports {
                 && before.migrations().equals(now.migrations())
                 && before.directives().equals(now.directives())
                 && holds(before.memory(), now.memory())
-                && holds(before.load(), now.load());
+                && holds(before.load(), now.load())
+                && ClientLimits.isFull(before) == ClientLimits.isFull(now);
     }
 
     private static boolean holds(MemoryUse before, MemoryUse now) {
@@ -82,17 +85,20 @@ public final class SteadyReports {
                 && before.details().equals(withSizeOf(before.details(), now.details()));
     }
 
-    /** Returns {@code now} with the earlier size of its append-only file, if that has hardly grown. */
+    /** Returns {@code now} with the earlier number of connections. It also has the earlier size of its append-only file, if that has hardly grown. */
     private static LoadDetails withSizeOf(LoadDetails before, LoadDetails now) {
         long bytes = before.appendOnlyFile().map(AppendOnlyFile::bytes).orElse(0L);
-        return now.withAppendOnlyFile(now.appendOnlyFile()
-                .map(file -> new AppendOnlyFile(
-                        isNear(bytes, file.bytes()) ? bytes : file.bytes(),
-                        file.baseBytes(),
-                        file.rewriting(),
-                        file.rewriteFailed(),
-                        file.writeFailed(),
-                        file.delayedFsyncs())));
+        ClientCounts clients =
+                new ClientCounts(before.clients().connections(), now.clients().closedForBuffers());
+        return now.withClients(clients)
+                .withAppendOnlyFile(now.appendOnlyFile()
+                        .map(file -> new AppendOnlyFile(
+                                isNear(bytes, file.bytes()) ? bytes : file.bytes(),
+                                file.baseBytes(),
+                                file.rewriting(),
+                                file.rewriteFailed(),
+                                file.writeFailed(),
+                                file.delayedFsyncs())));
     }
 
     private static boolean isNear(long bytesBefore, long bytesNow) {

@@ -27,9 +27,12 @@ import org.junit.jupiter.api.Test;
 /** Which users the running servers get, and when the operator believes that they have them. */
 class UsersStepTest extends UsersFixture {
     @Test
-    void serversThatHaveTheUsersAreLeftAlone() {
+    void serversThatHaveTheUsersOnlyLoseACommandThatLosesWrites() {
+        cluster.step();
         assertThat(cluster.step().users().orElseThrow().proven()).hasSize(3);
-        assertThat(changes).isZero();
+        assertThat(changes).isEqualTo(3);
+        assertThat(servers.keySet()).allMatch(server -> line(server, "default").contains("-msetex"));
+        assertThat(disconnected).isEmpty();
     }
 
     @Test

@@ -157,6 +157,9 @@ public final class LastCopy extends Invariant {
         deleted(verb, before).filter(truth()::isIsolated).ifPresent(process -> givenUp.add(process.podUid()));
         deleted(verb, before)
                 .filter(isBehindAVolume.negate())
+                // Its files outlast it, and S29 and S36 check what becomes of them.
+                .filter(process -> !(process.server().rudeClient().runsScript()
+                        && process.server().persistence().isPresent()))
                 .ifPresent(process ->
                         checkOthersHave(process, "deletes pod " + before.key().name()));
     }

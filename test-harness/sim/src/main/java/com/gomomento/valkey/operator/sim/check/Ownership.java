@@ -1,19 +1,28 @@
 package com.gomomento.valkey.operator.sim.check;
 
+import com.gomomento.valkey.operator.core.access.Binding;
+import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * S14: an operator writes only the status of ValkeyClusters and objects that a ValkeyCluster owns. It may take or delete those that an
  * earlier cluster of the same name has left. It creates no other objects, except
  * ValkeyBackups, which {@link Retention} guards, and claims, which {@link VolumesKept} guards. A generated password may lack an owner,
- * as claims do, and only its owner is ever changed. No write changes the image of a pod, whatever admission does to it.
+ * as claims do, and gets no other content than a password that applications were given. No write changes the image of a pod, whatever admission does to it.
  */
 public final class Ownership extends Invariant {
+
+    private final Set<SecretText> given = new HashSet<>();
 
     /** Checks the world that {@code truth} shows. */
     public Ownership(Truth truth) {
@@ -26,6 +35,9 @@ public final class Ownership extends Invariant {
             check(
                     !truth().api().admission().hasChangedImage(after),
                     "an operator's write has changed the image of " + after.key());
+        }
+        if (after.key().name().endsWith("-app")) {
+            given.addAll(password(after));
         }
         if (before.key().kind() == Kind.CLAIM) {
             // A claim may outlive its cluster, so its labels say whose it is.
@@ -42,7 +54,8 @@ public final class Ownership extends Invariant {
                         && isOwnOrNobodys(before, cluster)
                         && isOwnOrNobodys(after, cluster))) {
             check(
-                    verb != WriteListener.Verb.DELETE && before.content().equals(after.content()),
+                    verb != WriteListener.Verb.DELETE
+                            && (before.content().equals(after.content()) || given.containsAll(password(after))),
                     "an operator changed or deleted " + before.key());
             return;
         }
@@ -81,5 +94,11 @@ public final class Ownership extends Invariant {
 
     private static boolean isOwnOrNobodys(Stored object, Stored cluster) {
         return object.owner().isEmpty() || object.ownedBy(cluster.uid());
+    }
+
+    private static List<SecretText> password(Stored secret) {
+        return secret.content() instanceof Content.Passwords(Catalog.Secret content)
+                ? Binding.password(content).stream().toList()
+                : List.of();
     }
 }

@@ -21,6 +21,7 @@ import java.util.function.Predicate;
  *   <li>The process hung for 25 s, or was cut off that long and its pod is not Ready. A replica has a copy.
  *   <li>With {@code onNodeLoss: Fast}: a replica with a copy has not reached the process a moment ago, and its pod is not Ready or its
  *       kubelet is out of reach.
+ *   <li>A script has blocked the process for a minute, or did so until a moment ago. A replica has a copy, or the process has a volume.
  * </ol>
  */
 public final class ReplacementFirst extends Invariant {
@@ -29,6 +30,8 @@ public final class ReplacementFirst extends Invariant {
     private static final long UNSEEN_MILLIS = 3_000;
 
     private static final long LONG_MILLIS = 25_000;
+
+    private static final long BUSY_MILLIS = 59_000;
 
     private static final long EVERY_MILLIS = 500;
 
@@ -40,6 +43,9 @@ public final class ReplacementFirst extends Invariant {
 
     /** When each process was frozen. */
     private final Map<NodeId, Absence> standstills = new TreeMap<>();
+
+    /** When a script blocked each process. */
+    private final Map<NodeId, Absence> scripts = new TreeMap<>();
 
     private final NodeLosses nodeLosses;
     private long nextMillis;
@@ -65,6 +71,9 @@ public final class ReplacementFirst extends Invariant {
             for (Roster.Instance process : truth().roster().all()) {
                 if (process.exists() && truth().network().isCut() && truth().cutOff(process)) {
                     note(cutOffs, process, now);
+                }
+                if (process.exists() && process.server().rudeClient().runsScript()) {
+                    note(scripts, process, now);
                 }
                 if (process.exists() && process.server().isFrozen()) {
                     note(standstills, process, now);
@@ -108,7 +117,11 @@ public final class ReplacementFirst extends Invariant {
             boolean lost = lastingMillis(cutOffs, process) > LONG_MILLIS
                     && !truth().api().vouchesFor(before);
             boolean hung = lastingMillis(standstills, process) > LONG_MILLIS;
-            boolean givenUp = lost || hung || !process.server().answeredWithin(LONG_MILLIS);
+            boolean blocked = lastingMillis(scripts, process) > BUSY_MILLIS;
+            if (blocked && process.server().persistence().isPresent()) {
+                left = SlotSet.EMPTY;
+            }
+            boolean givenUp = lost || hung || blocked || !process.server().answeredWithin(LONG_MILLIS);
             for (Roster.Instance other : truth().roster().all()) {
                 boolean later = other.server().answeredWithin(UNSEEN_MILLIS)
                         && other.server().configEpoch() > process.server().configEpoch();

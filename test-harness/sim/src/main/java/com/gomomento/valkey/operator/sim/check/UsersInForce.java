@@ -1,6 +1,8 @@
 package com.gomomento.valkey.operator.sim.check;
 
 import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.access.BusPolicy;
+import com.gomomento.valkey.operator.core.declare.Authentication;
 import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.SecretText;
@@ -8,6 +10,8 @@ import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
+import com.gomomento.valkey.operator.sim.kubernetes.OwnFields;
+import com.gomomento.valkey.operator.sim.kubernetes.Restores;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.valkey.Acl;
@@ -20,6 +24,8 @@ import java.util.stream.Stream;
 
 /** S21: no operator writes a file that servers refuse. In the end, just the users of the spec are connected or can connect. */
 public final class UsersInForce extends Invariant {
+    private static final String OPEN = "default nopass";
+
     /** Checks the world that {@code truth} shows. */
     public UsersInForce(Truth truth) {
         super("S21 Users", truth);
@@ -40,23 +46,38 @@ public final class UsersInForce extends Invariant {
                     .flatMap(config ->
                             ((Content.Config) config.content()).config().acl())
                     .orElse(List.of());
-            Optional<Password> password = cluster.cluster().spec().data().own().password();
+            OwnFields own = cluster.cluster().spec().data().own();
+            Optional<Password> password = own.password().or(() -> implied(cluster, truth));
+            boolean closed = password.isPresent() || own.authentication().equals(Optional.of(Authentication.REQUIRED));
             Optional<String> ofPassword = password.flatMap(asked -> WorkingPassword.gap(truth, cluster, asked));
             if (ofPassword.isPresent()) {
                 return ofPassword;
             }
             Set<String> wanted = Optional.of(Stream.concat(shared.stream(), cluster.cluster().spec().acl().stream())
                             .toList())
-                    .filter(users -> !users.isEmpty() || password.isPresent())
+                    .filter(users -> !users.isEmpty() || closed)
                     .map(users -> users.stream()
                             .flatMap(user -> logins(user, truth).map(login -> user.username() + " " + login))
                             .collect(Collectors.toSet()))
-                    .orElse(Set.of("default nopass"));
+                    .orElse(Set.of(OPEN));
+            Optional<String> ofPolicy = truth.api()
+                    .restores()
+                    .filter(notes ->
+                            notes.annotation(cluster, BusPolicy.MANAGED).isPresent())
+                    .flatMap(Restores::busPolicies)
+                    .flatMap(policies -> policies.gap(cluster, !wanted.contains(OPEN)));
+            if (ofPolicy.isPresent()) {
+                return ofPolicy;
+            }
             for (Roster.Instance process : truth.roster().existing(cluster.uid())) {
                 Acl acl = process.server().acl();
                 Set<String> logins = new TreeSet<>(acl.logins());
                 // The connections of spec.password outlive their password, so S38 looks only at who can connect.
                 logins.removeIf(login -> password.isPresent() && login.startsWith(Account.DEFAULT + " "));
+                if (wanted.contains(OPEN) && logins.contains(OPEN)) {
+                    // Opening a cluster closes no connection.
+                    logins.removeIf(login -> login.startsWith(Account.DEFAULT + " #"));
+                }
                 if (truth.podStays(process)
                         && !(logins.equals(wanted) && acl.list().changeable())) {
                     return Optional.of(process + " lets in " + acl.logins() + " in place of " + wanted);
@@ -67,6 +88,14 @@ public final class UsersInForce extends Invariant {
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether a cluster gets such a password depends on its past, which S40 judges. */
+    private static Optional<Password> implied(Stored cluster, Truth truth) {
+        return truth.api()
+                .restores()
+                .flatMap(notes -> notes.annotation(cluster, Password.IMPLIED))
+                .map(_ -> Password.GENERATED);
     }
 
     private static Stream<String> logins(UserDeclaration user, Truth truth) {

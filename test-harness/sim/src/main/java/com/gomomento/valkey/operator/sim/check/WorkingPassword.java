@@ -74,9 +74,19 @@ public final class WorkingPassword extends Invariant {
                 .filter(process -> truth.podStays(process)
                         && process.server().acl().list().accounts().stream()
                                 .noneMatch(user -> user.name().equals(Account.DEFAULT)
-                                        && user.logins().equals(logins)))
+                                        && user.logins().containsAll(logins)
+                                        && (user.logins().equals(logins) || hasLongGrace(cluster))))
                 .findFirst()
                 .map(process -> process + " has other passwords for the user default than that of the spec");
+    }
+
+    /** Without {@code spec.password}, an overwritten password stays valid for an hour, which outlasts a world. */
+    private static boolean hasLongGrace(Stored cluster) {
+        return cluster.cluster().spec().data().own().password().isEmpty()
+                && cluster.cluster()
+                        .status()
+                        .flatMap(status -> status.condition("OldPasswordValid"))
+                        .isPresent();
     }
 
     private static SecretText password(Stored secret) {

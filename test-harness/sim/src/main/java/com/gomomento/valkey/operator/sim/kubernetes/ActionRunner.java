@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.access.Rotation;
+import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.PodIds;
@@ -179,9 +181,34 @@ final class ActionRunner {
         };
     }
 
+    /** Unlike the real adapter, this replaces the passwords in one write, because the model has no copy to restore them from. */
+    ActionResult write(ClusterDeclaration owner, SecretWrite write) {
+        ObjectKey rotation = ObjectKey.rotation(owner.key());
+        return switch (write) {
+            case SecretWrite.BeginRotation(Credentials previous) ->
+                create(
+                        owner,
+                        rotation,
+                        new Content.Rotating(new Rotation(previous, new Credentials(password(), password()))));
+            case SecretWrite.SwitchCredentials(Credentials next) ->
+                writer.apply(owner, ObjectKey.credentials(owner.key()), new Content.Credentials(next));
+            case SecretWrite.EndRotation _ ->
+                mirror.get(rotation)
+                        .map(secret -> writer.delete(owner, rotation, secret.uid(), 0))
+                        .orElseGet(ActionResult.AlreadyDone::new);
+            case SecretWrite.MountCertificates _ -> new ActionResult.Rejected("the simulator has no certificates");
+        };
+    }
+
     private ActionResult createCredentials(ClusterDeclaration owner) {
-        Credentials fresh = new Credentials(password(), password());
-        return switch (writer.create(owner, ObjectKey.credentials(owner.key()), new Content.Credentials(fresh))) {
+        return create(
+                owner,
+                ObjectKey.credentials(owner.key()),
+                new Content.Credentials(new Credentials(password(), password())));
+    }
+
+    private ActionResult create(ClusterDeclaration owner, ObjectKey key, Content content) {
+        return switch (writer.create(owner, key, content)) {
             case OwnedWriter.Made _ -> new ActionResult.Applied();
             case OwnedWriter.Existed _ -> new ActionResult.AlreadyDone();
             case OwnedWriter.Failed(ActionResult result) -> result;

@@ -13,6 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,7 @@ public final class ApiServer {
 
     final Zones zones = new Zones(this);
     final Nodes nodes = new Nodes(zones);
+    final Set<String> rotations = new HashSet<>();
     final Claims claims = new Claims(this);
     Predicate<String> reachesKubelet = _ -> true;
 

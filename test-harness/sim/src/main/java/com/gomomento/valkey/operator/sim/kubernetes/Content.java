@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
@@ -362,6 +363,9 @@ public sealed interface Content {
 
     /** The Secret with the passwords of the internal users. */
     record Credentials(com.gomomento.valkey.operator.core.observe.Credentials passwords) implements Content {}
+
+    /** The Secret with the previous and the next passwords of the internal users. */
+    record Rotating(Rotation rotation) implements Content {}
 
     /** The Secret that pods mount. */
     record Access(AclFile file) implements Content {}

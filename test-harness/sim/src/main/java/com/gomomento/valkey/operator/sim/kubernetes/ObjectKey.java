@@ -89,6 +89,10 @@ public record ObjectKey(Kind kind, String namespace, String name) implements Com
         return of(Kind.SECRET, cluster, "-internal");
     }
 
+    static ObjectKey rotation(ClusterKey cluster) {
+        return of(Kind.SECRET, cluster, "-internal-rotation");
+    }
+
     static ObjectKey access(ClusterKey cluster) {
         return of(Kind.SECRET, cluster, "-access");
     }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.declare.Authentication;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.Overrides;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param ids {@code spec.securityContext}
  * @param chart what is left of the chart from which {@code spec.bootstrap} takes the data
  * @param manifest all of the ValkeyCluster, if it was read from YAML
+ * @param authentication {@code spec.authentication}
  */
 public record OwnFields(
         Optional<String> defaultConfig,
@@ -25,7 +27,8 @@ public record OwnFields(
         boolean managedBudget,
         Optional<PodIds> ids,
         Chart chart,
-        Optional<ClusterDeclaration> manifest) {
+        Optional<ClusterDeclaration> manifest,
+        Optional<Authentication> authentication) {
 
     /** Creates the fields of a cluster that was not read from YAML. */
     public OwnFields(
@@ -35,7 +38,7 @@ public record OwnFields(
             boolean managedBudget,
             Optional<PodIds> ids,
             Chart chart) {
-        this(defaultConfig, overrides, password, managedBudget, ids, chart, Optional.empty());
+        this(defaultConfig, overrides, password, managedBudget, ids, chart, Optional.empty(), Optional.empty());
     }
 
     /** The cluster has none of these fields. */
@@ -54,27 +57,34 @@ public record OwnFields(
 
     /** Returns a copy with other overrides. */
     public OwnFields with(Overrides other) {
-        return new OwnFields(defaultConfig, other, password, managedBudget, ids, chart, manifest);
+        return new OwnFields(defaultConfig, other, password, managedBudget, ids, chart, manifest, authentication);
     }
 
-    /** Returns a copy with another {@code spec.password}. */
+    /** Returns a copy with another {@code spec.password}, and without {@code spec.authentication}. */
     public OwnFields with(Password other) {
-        return new OwnFields(defaultConfig, overrides, Optional.of(other), managedBudget, ids, chart, manifest);
+        return new OwnFields(
+                defaultConfig, overrides, Optional.of(other), managedBudget, ids, chart, manifest, Optional.empty());
+    }
+
+    /** Returns a copy without {@code spec.password}, and with this {@code spec.authentication}. */
+    public OwnFields withoutPassword(Optional<Authentication> other) {
+        return new OwnFields(defaultConfig, overrides, Optional.empty(), managedBudget, ids, chart, manifest, other);
     }
 
     /** Returns a copy with another {@code spec.securityContext}. */
     public OwnFields with(PodIds other) {
-        return new OwnFields(defaultConfig, overrides, password, managedBudget, Optional.of(other), chart, manifest);
+        return new OwnFields(
+                defaultConfig, overrides, password, managedBudget, Optional.of(other), chart, manifest, authentication);
     }
 
     /** Returns a copy beside another chart. */
     public OwnFields with(Chart other) {
-        return new OwnFields(defaultConfig, overrides, password, managedBudget, ids, other, manifest);
+        return new OwnFields(defaultConfig, overrides, password, managedBudget, ids, other, manifest, authentication);
     }
 
     /** Returns a copy with or without a PodDisruptionBudget. */
     public OwnFields withBudget(boolean managed) {
-        return new OwnFields(defaultConfig, overrides, password, managed, ids, chart, manifest);
+        return new OwnFields(defaultConfig, overrides, password, managed, ids, chart, manifest, authentication);
     }
 
     DeclarationDetails addTo(DeclarationDetails details) {

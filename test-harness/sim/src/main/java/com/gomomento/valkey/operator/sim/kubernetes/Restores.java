@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.declare.Authentication;
 import com.gomomento.valkey.operator.core.declare.DefaultConfig;
 import com.gomomento.valkey.operator.core.objects.ClusterNote;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
@@ -17,6 +18,8 @@ public final class Restores {
     private final ApiServer api;
     private final Map<String, Map<String, String>> notes = new HashMap<>();
     private final Set<String> copies = new HashSet<>();
+    private final BusPolicies busPolicies = new BusPolicies();
+    private boolean asWritten;
 
     Restores(ApiServer api) {
         this.api = api;
@@ -68,11 +71,29 @@ public final class Restores {
         return annotation(cluster, DefaultConfig.CHOICE);
     }
 
-    private Optional<String> annotation(Stored object, String name) {
+    /** From now on, a cluster without {@code authentication} and {@code password} no longer counts as one with {@code authentication: None}. */
+    public void takeManifestsAsWritten() {
+        asWritten = true;
+    }
+
+    /** Returns the NetworkPolicies, which only worlds with manifests as they are written have. */
+    public Optional<BusPolicies> busPolicies() {
+        return asWritten ? Optional.of(busPolicies) : Optional.empty();
+    }
+
+    /** Returns {@code spec.authentication} as operators read it. */
+    public Optional<Authentication> authentication(Stored cluster) {
+        OwnFields own = cluster.cluster().spec().data().own();
+        return asWritten || own.password().isPresent() ? own.authentication() : Optional.of(Authentication.NONE);
+    }
+
+    /** Returns an annotation that an operator has written. */
+    public Optional<String> annotation(Stored object, String name) {
         return Optional.ofNullable(notes.getOrDefault(object.uid(), Map.of()).get(name));
     }
 
-    void annotate(String uid, String name, String text) {
-        notes.computeIfAbsent(uid, _ -> new HashMap<>()).put(name, text);
+    /** Sets an annotation, or removes it if {@code text} is empty. */
+    public void annotate(String uid, String name, Optional<String> text) {
+        notes.computeIfAbsent(uid, _ -> new HashMap<>()).compute(name, (_, _) -> text.orElse(null));
     }
 }

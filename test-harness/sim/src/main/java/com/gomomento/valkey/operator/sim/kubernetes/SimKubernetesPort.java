@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclarationBuilder;
 import com.gomomento.valkey.operator.core.declare.Quantity;
@@ -22,6 +23,7 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.BackupPort;
+import com.gomomento.valkey.operator.core.port.BusPolicyPort;
 import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.core.port.KubeletPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
@@ -65,9 +67,14 @@ public final class SimKubernetesPort implements KubernetesPort {
     private final SimBackupPort backups;
     private final SimVolumePort volumes;
     private final SimPasswordPort passwords;
+    private final Optional<BusPolicyPort> busPolicies;
     private final ReaderImage readerImage;
     private final Optional<SimObjectPort> objects;
     private final Optional<SharedChanges> shared;
+
+    /** The UIDs of the clusters in which an operator has begun to rotate the internal passwords. */
+    private final Set<String> rotations;
+
     private final Set<String> sought = new TreeSet<>();
 
     /** Creates the port for the operator process with this {@code life}. */
@@ -82,6 +89,7 @@ public final class SimKubernetesPort implements KubernetesPort {
         this.mirror = mirror;
         this.dice = dice;
         this.events = api.events();
+        this.rotations = api.rotations;
         this.nodes = api.nodes;
         this.admission = api.admission();
         this.failover = api.failover();
@@ -92,6 +100,7 @@ public final class SimKubernetesPort implements KubernetesPort {
         this.backups = new SimBackupPort(client, mirror);
         this.volumes = new SimVolumePort(client, mirror);
         this.passwords = new SimPasswordPort(api, client, mirror, new OwnedWriter(client, mirror));
+        this.busPolicies = api.restores().flatMap(Restores::busPolicies).map(policies -> policies.port(client));
         this.readerImage = api.readerImage();
         this.shared = api.sharedChanges();
         this.objects = api.restores().map(restores -> new SimObjectPort(api, client, mirror, restores));
@@ -139,6 +148,12 @@ public final class SimKubernetesPort implements KubernetesPort {
     }
 
     @Override
+    public ActionResult write(ClusterDeclaration owner, SecretWrite write) {
+        rotations.add(owner.uid());
+        return runner.write(owner, write);
+    }
+
+    @Override
     public List<ActionResult> resize(ClusterDeclaration owner, List<ResizePod> resizes) {
         return resizes.stream().map(resize -> runner.resize(owner, resize)).toList();
     }
@@ -160,20 +175,29 @@ public final class SimKubernetesPort implements KubernetesPort {
 
     @Override
     public boolean refreshInputs(ClusterDeclaration cluster) {
-        return Stream.concat(
+        ClusterKey key = cluster.key();
+        boolean read = Stream.concat(
                         Stream.of(
-                                ObjectKey.cluster(cluster.key()),
+                                ObjectKey.cluster(key),
                                 ObjectKey.catalog(Kind.CONFIG, cluster.configRef()),
-                                ObjectKey.access(cluster.key())),
+                                ObjectKey.access(key)),
                         References.secrets(cluster, mirror.catalog()).stream()
                                 .map(name -> ObjectKey.catalog(Kind.SECRET, name)))
-                .allMatch(key -> {
-                    Reply reply = client.get(key);
-                    if (reply instanceof Reply.Found(Stored object)) {
-                        mirror.of(key.kind()).written(object);
-                    }
-                    return reply instanceof Reply.Found || reply instanceof Reply.NotFound;
-                });
+                .allMatch(this::reread);
+        // The real adapter always reads these two. Here that would turn each kept seed into another world.
+        return read
+                && (!rotations.contains(cluster.uid())
+                        || Stream.of(ObjectKey.credentials(key), ObjectKey.rotation(key))
+                                .allMatch(secret -> new OwnedWriter(client, mirror).reread(secret)
+                                        instanceof ActionResult.AlreadyDone));
+    }
+
+    private boolean reread(ObjectKey key) {
+        Reply reply = client.get(key);
+        if (reply instanceof Reply.Found(Stored object)) {
+            mirror.of(key.kind()).written(object);
+        }
+        return reply instanceof Reply.Found || reply instanceof Reply.NotFound;
     }
 
     @Override
@@ -194,6 +218,11 @@ public final class SimKubernetesPort implements KubernetesPort {
     @Override
     public Optional<PasswordPort> passwords() {
         return Optional.of(passwords);
+    }
+
+    @Override
+    public Optional<BusPolicyPort> busPolicies() {
+        return busPolicies;
     }
 
     @Override
@@ -241,7 +270,10 @@ public final class SimKubernetesPort implements KubernetesPort {
                 own(ObjectKey.access(key), uid).flatMap(SimKubernetesPort::access),
                 own(ObjectKey.budget(key), uid)
                         .map(SimKubernetesPort::minAvailable)
-                        .orElse(OptionalInt.empty()));
+                        .orElse(OptionalInt.empty()),
+                own(ObjectKey.rotation(key), uid).map(secret -> ((Content.Rotating) secret).rotation()),
+                Optional.empty(),
+                nodes.surroundings());
         ClientObjects forClients = clientObjects(
                 Stream.of(Kind.SERVICE, Kind.CONFIG_MAP).flatMap(kind -> mirror.ownedBy(kind, uid).stream()));
         // Other worlds do without the ConfigMap for applications, which would only make each of them longer.
@@ -277,7 +309,7 @@ public final class SimKubernetesPort implements KubernetesPort {
                         declaration,
                         mirror.catalog(key.namespace()),
                         cluster.cluster().status()),
-                view.withSurroundings(nodes.surroundings()),
+                view,
                 cluster.cluster().status());
     }
 

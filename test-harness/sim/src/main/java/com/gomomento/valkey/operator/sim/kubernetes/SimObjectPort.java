@@ -1,8 +1,10 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.access.BusPolicy;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DefaultConfig;
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ClusterState;
@@ -82,6 +84,11 @@ final class SimObjectPort implements ObjectPort {
         Map<String, String> requests = new TreeMap<>(present.declaration().requests());
         restores.note(cluster).ifPresent(text -> requests.put(ClusterNote.ANNOTATION, text));
         restores.choice(cluster).ifPresent(name -> requests.put(DefaultConfig.CHOICE, name));
+        for (String name : List.of(Password.IMPLIED, BusPolicy.MANAGED)) {
+            restores.annotation(cluster, name).ifPresent(text -> requests.put(name, text));
+        }
+        ClusterDeclaration declaration = present.declaration()
+                .withDetails(present.declaration().details().withAuthentication(restores.authentication(cluster)));
         ObjectView view = new ObjectView(
                 cluster.createdAt(),
                 Optional.empty(),
@@ -96,7 +103,7 @@ final class SimObjectPort implements ObjectPort {
                 blank,
                 leftovers);
         return new KubernetesPort.Present(
-                present.declaration().withRequests(requests),
+                declaration.withRequests(requests),
                 withDefault(present.catalog(), cluster),
                 present.view().withObjects(view),
                 present.published());
@@ -210,7 +217,7 @@ final class SimObjectPort implements ObjectPort {
                     mark.change()
                             .annotations()
                             .forEach((name, text) ->
-                                    restores.annotate(mark.object().uid(), name, text.orElseThrow()));
+                                    restores.annotate(mark.object().uid(), name, text));
                     return api.get(cluster.key())
                             .<Reply>map(Reply.Found::new)
                             .orElseGet(() -> new Reply.NotFound(cluster.key() + " is gone"));

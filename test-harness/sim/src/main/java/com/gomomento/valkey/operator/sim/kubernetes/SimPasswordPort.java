@@ -32,9 +32,25 @@ record SimPasswordPort(ApiServer api, ApiClient client, Mirror mirror, OwnedWrit
     public ActionResult createPassword(ClusterDeclaration owner, Optional<SecretText> known) {
         String password = known.map(SecretText::reveal)
                 .orElseGet(() -> "password-" + client.dice().next());
-        Content content = new Content.Passwords(new Catalog.Secret(new TreeMap<>(Map.of(Password.KEY, password))));
-        Reply reply = client.create(generated(owner), Optional.empty(), content);
+        Reply reply = client.create(generated(owner), Optional.empty(), content(password));
         return reply instanceof Reply.AlreadyExists ? new ActionResult.AlreadyDone() : OwnedWriter.result(reply);
+    }
+
+    @Override
+    public ActionResult keepPassword(ClusterDeclaration owner, SecretText password) {
+        ActionResult created = createPassword(owner, Optional.of(password));
+        ObjectKey key = generated(owner);
+        return created instanceof ActionResult.AlreadyDone
+                ? OwnedWriter.result(client.write(
+                        key,
+                        () -> api.get(key)
+                                .map(there -> api.replace(there, there.owner(), content(password.reveal())))
+                                .orElseGet(() -> new Reply.NotFound(key + " is gone"))))
+                : created;
+    }
+
+    private static Content content(String password) {
+        return new Content.Passwords(new Catalog.Secret(new TreeMap<>(Map.of(Password.KEY, password))));
     }
 
     @Override

@@ -213,7 +213,8 @@ public final class Manifests {
                 details.managedBudget(),
                 details.podIds(),
                 OwnFields.Chart.GONE,
-                Optional.of(cluster));
+                Optional.of(cluster),
+                details.authentication());
         Content.Spec spec = new Content.Spec(
                 defaultConfig.orElse(cluster.configRef()),
                 cluster.shards(),

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.sim.valkey;
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.Ruling;
 import com.gomomento.valkey.operator.core.access.ServerUsers;
+import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.AclFile;
 import java.util.ArrayList;
@@ -30,6 +31,12 @@ public final class Acl {
 
     /** The answer of {@link #servesClients} until a user changes. Checkers ask for it at each moment. */
     private Optional<Boolean> serving = Optional.empty();
+
+    /** As on a real server, these stay if somebody changes only the operator's rights. Without any, every password is accepted. */
+    private List<String> operatorHashes = List.of();
+
+    /** Spares most of the operator's requests a hash. */
+    private Optional<SecretText> lastAdmitted = Optional.empty();
 
     private final List<Account> byHand = new ArrayList<>();
 
@@ -137,6 +144,10 @@ public final class Acl {
                         account.name(),
                         account.logins(),
                         account.permissions().stream().map(Acl::wording).toList()));
+        if (account.name().equals(InternalUsers.OPERATOR) && account.admitsSomebody()) {
+            operatorHashes = account.logins();
+            lastAdmitted = Optional.empty();
+        }
         // Nobody can log in as a user that is off, whatever passwords it has.
         if (account.logins().contains("on")) {
             connected.computeIfAbsent(account.name(), _ -> new TreeSet<>()).addAll(account.logins());
@@ -164,6 +175,16 @@ public final class Acl {
     public boolean admits(String username, SecretText password) {
         Account account = accounts.get(username);
         return account != null && account.logins().containsAll(List.of("on", "#" + password.sha256Hex()));
+    }
+
+    boolean admitsOperator(SecretText password) {
+        boolean admitted = operatorHashes.isEmpty()
+                || lastAdmitted.filter(password::equals).isPresent()
+                || operatorHashes.contains("#" + password.sha256Hex());
+        if (admitted) {
+            lastAdmitted = Optional.of(password);
+        }
+        return admitted;
     }
 
     /** True if a connection that has logged in like this is still open. A new password alone closes none. */

@@ -22,7 +22,10 @@ public abstract sealed class AdministeredServer extends ServerProcess permits Se
     abstract OpenSlots openSlots();
 
     final Reply answer(Supplier<Reply> command) {
-        return answers() ? command.get() : Reply.SILENCE;
+        if (!answers()) {
+            return Reply.SILENCE;
+        }
+        return rudeClient().runsScript() ? Reply.error("BUSY Valkey is busy running a script") : command.get();
     }
 
     /** {@code CLUSTER MEET}. The reply is always OK. Whether the two get to know each other shows later. */

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.declare.MemorySize;
 import com.gomomento.valkey.operator.core.directive.ModuleLine;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.observe.LoadedModules;
+import com.gomomento.valkey.operator.core.plan.ClientLimits;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import java.util.Map;
@@ -36,6 +37,10 @@ final class Configuration {
             Map.entry(VolumeDirectives.REWRITE_FROM, Pattern.compile("\\d{1,18}")),
             Map.entry(MIN_REPLICAS, Pattern.compile("[01]")),
             Map.entry("maxclients", Pattern.compile("\\d{1,9}")),
+            Map.entry(ClientLimits.ALL_BUFFERS, Pattern.compile("\\d{1,18}")),
+            Map.entry(ClientLimits.LONGEST_STRING, Pattern.compile("\\d{1,18}")),
+            Map.entry(ClientLimits.IDLE, Pattern.compile("\\d{1,9}")),
+            Map.entry(ServerConfig.BACKLOG, Pattern.compile("\\d{1,18}")),
             Map.entry(NODE_TIMEOUT, Pattern.compile("\\d{1,9}")),
             Map.entry(MAXMEMORY, Pattern.compile("\\d{1,18}")),
             Map.entry(POLICY, Pattern.compile("noeviction|(allkeys|volatile)-[a-z]+")),

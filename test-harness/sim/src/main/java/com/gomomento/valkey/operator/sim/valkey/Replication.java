@@ -304,7 +304,11 @@ final class Replication {
         boolean ready = primary.state == State.NONE || primary.state == State.UP;
         // The snapshot of a newer major version has another format.
         boolean readable = server.release().major() >= other.get().release().major() || primary.canContinue(this);
-        if (!ready || !readable || !mayLogIn(other.get())) {
+        if (!ready
+                || !readable
+                || !mayLogIn(other.get())
+                || other.get().rudeClient().isFull()
+                || other.get().rudeClient().runsScript()) {
             retryAt = now + RETRY_MILLIS;
             return;
         }

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.ReplicationOffset;
 import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
 import com.gomomento.valkey.operator.core.observe.Beliefs;
+import com.gomomento.valkey.operator.core.observe.ClientCounts;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import java.util.HashMap;
@@ -60,6 +61,7 @@ final class Reports {
                 load.fork(),
                 load.details()
                         .withAppendOnlyFile(server.persistence().map(Persistence::report))
+                        .withClients(new ClientCounts(server.rudeClient().connections(), 0))
                         .withModules(Optional.of(server.modules()))
                         .withHistory(Optional.of(server.replication().report()))
                         .withHearsReplica(server.acknowledgements().hearsReplica())

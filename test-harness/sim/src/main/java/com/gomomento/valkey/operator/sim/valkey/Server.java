@@ -359,7 +359,9 @@ public final class Server extends AdministeredServer {
 
     /** SIGTERM. With {@code shutdown-on-sigterm failover}, a primary tells a replica that has all its writes to take over. */
     public void terminate() {
-        if (answers() && "failover".equals(directives().get("shutdown-on-sigterm"))) {
+        if (answers()
+                && !rudeClient().runsScript()
+                && "failover".equals(directives().get("shutdown-on-sigterm"))) {
             network.running().stream()
                     .filter(replica -> replica.answers() && replica.inSyncWith(this) && network.reaches(this, replica))
                     .filter(replica -> replica.offset() == offset())

@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.sim.valkey;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.LoadedModules;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -18,8 +17,8 @@ public abstract sealed class ServerProcess permits AdministeredServer {
     private final long startedAt;
 
     private Configuration configuration = new Configuration(new TreeMap<>());
-    private Optional<SecretText> operatorPassword = Optional.empty();
     private final Acl acl = new Acl();
+    private final RudeClient rudeClient;
     private boolean ended;
     private boolean frozen;
     private long stoppedAt = Peer.NEVER;
@@ -31,6 +30,7 @@ public abstract sealed class ServerProcess permits AdministeredServer {
         this.hostname = hostname;
         this.release = release;
         this.clock = clock;
+        this.rudeClient = new RudeClient(this, clock);
         this.startedAt = clock.getAsLong();
     }
 
@@ -111,19 +111,19 @@ public abstract sealed class ServerProcess permits AdministeredServer {
         return answers() ? configuration.set(changes) : Reply.SILENCE;
     }
 
+    /** Returns what a rude client does to it. */
+    public RudeClient rudeClient() {
+        return rudeClient;
+    }
+
     /** Returns its users. */
     public Acl acl() {
         return acl;
     }
 
-    /** From now on, the operator can log in only with this password. Without this call, every password is accepted. */
-    public void requirePassword(SecretText password) {
-        operatorPassword = Optional.of(password);
-    }
-
     /** True if the operator can log in with this password. */
     public boolean admits(SecretText password) {
-        return operatorPassword.map(password::equals).orElse(true);
+        return acl.admitsOperator(password);
     }
 
     // The life of the process

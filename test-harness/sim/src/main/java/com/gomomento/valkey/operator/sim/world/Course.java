@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.sim.check.Goal;
+import com.gomomento.valkey.operator.sim.check.LimitedClients;
 import com.gomomento.valkey.operator.sim.check.Tier;
 import com.gomomento.valkey.operator.sim.check.UsersInForce;
 import com.gomomento.valkey.operator.sim.check.Violation;
@@ -154,6 +155,7 @@ public final class Course {
             pass(LOOK_EVERY_MILLIS);
             Optional<String> gap = goal.firstGap()
                     .or(() -> UsersInForce.firstGap(world.truth()))
+                    .or(() -> LimitedClients.firstGap(world.truth()))
                     .or(() -> world.volumes().flatMap(Volumes::firstGap))
                     .or(() -> world.backups().flatMap(Backups::firstGap));
             if (gap.isEmpty()) {

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.declare.AllowedOverrides;
+import com.gomomento.valkey.operator.core.declare.Authentication;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.Overrides;
 import com.gomomento.valkey.operator.core.declare.Password;
@@ -11,11 +12,13 @@ import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.check.Secrecy;
+import com.gomomento.valkey.operator.sim.kubernetes.BusPolicies;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.DataSpec;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import com.gomomento.valkey.operator.sim.kubernetes.OwnFields;
+import com.gomomento.valkey.operator.sim.kubernetes.Restores;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +28,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
-/** Users who have only a ValkeyCluster, in worlds with {@link Trait#ONE_OBJECT}. They change its own fields, and leave a chart. */
+/** Users who have only a ValkeyCluster, in worlds with {@link Trait#ONE_OBJECT} or {@link Trait#SHORT_MANIFEST}. They change its own fields, and leave a chart. */
 final class OneObjectUsers {
 
     static final AllowedOverrides ALLOWED = new AllowedOverrides(Optional.of("1"), Optional.empty(), List.of("*"));
@@ -48,6 +51,9 @@ final class OneObjectUsers {
     /** Plans all changes. They have dice of their own, so that the rest of the world draws what it would draw without them. */
     void begin() {
         Scenario scenario = world.scenario();
+        if (scenario.has(Trait.SHORT_MANIFEST)) {
+            openAndClose(new Dice(scenario.seed() ^ 0xc105ed));
+        }
         if (!scenario.has(Trait.ONE_OBJECT)) {
             return;
         }
@@ -91,6 +97,45 @@ final class OneObjectUsers {
         }
     }
 
+    private void openAndClose(Dice dice) {
+        BusPolicies policies =
+                world.api().restores().flatMap(Restores::busPolicies).orElseThrow();
+        for (int i = world.scenario().clusters().isEmpty() ? 0 : dice.below(3); i > 0; i--) {
+            sometime(dice, (_, own) -> policies.denyAll(own.chance(500)));
+        }
+        for (int i = 0; i < CHANGES && !world.scenario().clusters().isEmpty(); i++) {
+            sometime(dice, (cluster, own) -> {
+                Optional<Authentication> field = own.pick(List.of(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(Authentication.NONE),
+                        Optional.of(Authentication.REQUIRED)));
+                if (own.chance(150)) {
+                    world.trace().tell("user", "replaces the annotations of " + cluster.name());
+                    world.api()
+                            .get(ObjectKey.cluster(cluster))
+                            .ifPresent(stored -> world.api()
+                                    .restores()
+                                    .orElseThrow()
+                                    .annotate(stored.uid(), Password.IMPLIED, Optional.empty()));
+                }
+                edit(
+                        cluster,
+                        "writes no password and authentication " + field + " in",
+                        fields -> fields.withoutPassword(field));
+            });
+        }
+    }
+
+    /** In some worlds, the ValkeyConfigs have {@code authentication: None} until their first edit. */
+    Content.Config addTo(Content.Config first) {
+        Catalog.Config config = first.config();
+        return world.scenario().has(Trait.SHORT_MANIFEST) && world.scenario().seed() % 2 == 0
+                ? new Content.Config(
+                        config.withDetails(config.details().withAuthentication(Optional.of(Authentication.NONE))))
+                : first;
+    }
+
     private void sometime(Dice dice, BiConsumer<ClusterKey, Dice> change) {
         ClusterKey cluster = dice.pick(world.scenario().clusters()).key();
         Dice own = dice.split();
@@ -128,7 +173,7 @@ final class OneObjectUsers {
 
     private void change(ClusterKey cluster, Dice dice) {
         OwnFields now = Objects.requireNonNull(asked.get(cluster));
-        Password password = now.password().orElseThrow();
+        Password password = now.password().orElse(new Password(Optional.empty(), GRACE_SECONDS));
         switch (dice.below(8)) {
             case 0 ->
                 override(
@@ -187,7 +232,7 @@ final class OneObjectUsers {
     }
 
     private void edit(ClusterKey cluster, String what, UnaryOperator<OwnFields> how) {
-        OwnFields own = how.apply(Objects.requireNonNull(asked.get(cluster)));
+        OwnFields own = how.apply(asked.getOrDefault(cluster, OwnFields.NONE));
         asked.put(cluster, own);
         world.trace().tell("user", what + " " + cluster.name());
         world.api()

@@ -1,21 +1,20 @@
 package com.gomomento.valkey.operator.sim.world;
 
+import com.gomomento.valkey.operator.core.access.BrokenCommands;
 import com.gomomento.valkey.operator.core.directive.ModuleLine;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
-import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import com.gomomento.valkey.operator.sim.check.Roster;
 import com.gomomento.valkey.operator.sim.check.Violation;
-import com.gomomento.valkey.operator.sim.kubernetes.Content;
-import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.valkey.Disk;
+import com.gomomento.valkey.operator.sim.valkey.RudeClient;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
 /** Runs the containers of a member's pod: the one that prepares an old volume, and the server. */
 final class ServerStarter {
@@ -57,6 +56,9 @@ final class ServerStarter {
         directives.putAll(StartDirectives.announced(pod));
         disk.ifPresent(_ -> directives.putIfAbsent(
                 VolumeDirectives.REWRITE_FROM, Long.toString(VolumeDirectives.USUAL_REWRITE_FROM)));
+        if (world.scenario().has(Trait.RUDE_CLIENTS)) {
+            RudeClient.UNLIMITED.forEach((name, value) -> directives.putIfAbsent(name, value));
+        }
         server.configure(directives);
         disk.ifPresent(server::mount);
         UserFaults.file(world.api(), pod.owner())
@@ -64,14 +66,16 @@ final class ServerStarter {
                         .ifPresentOrElse(
                                 start -> server.acl().startForLoad(file, start.closed()),
                                 () -> server.acl().start(file)));
+        if (!world.scenario().has(Trait.RUDE_CLIENTS)) {
+            // The operator's commands for this would turn each kept seed into another world.
+            ClusterMode mode = server.standalone().isPresent() ? ClusterMode.STANDALONE : ClusterMode.CLUSTER;
+            server.acl()
+                    .list()
+                    .accounts()
+                    .forEach(user -> server.acl().set(BrokenCommands.deny(user, version.toString(), mode)));
+        }
         server.limit(pod.pod().limits());
         server.serve(world.workload(pod.owner().orElse("")));
-        world.api().list(Kind.SECRET).stream()
-                .filter(secret -> secret.owner().equals(pod.owner()))
-                .flatMap(secret -> secret.content() instanceof Content.Credentials(Credentials passwords)
-                        ? Stream.of(passwords.operator())
-                        : Stream.empty())
-                .forEach(server::requirePassword);
         world.roster()
                 .started(new Roster.Instance(
                         pod.key(), pod.uid(), pod.owner().orElse(""), pod.pod().shard(), server));

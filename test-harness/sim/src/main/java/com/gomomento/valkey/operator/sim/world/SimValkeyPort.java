@@ -17,6 +17,7 @@ import com.gomomento.valkey.operator.sim.Life;
 import com.gomomento.valkey.operator.sim.Timeline;
 import com.gomomento.valkey.operator.sim.valkey.MoveLocks;
 import com.gomomento.valkey.operator.sim.valkey.Partition;
+import com.gomomento.valkey.operator.sim.valkey.RudeClient;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
 import java.time.Duration;
@@ -89,6 +90,20 @@ final class SimValkeyPort implements ValkeyPort {
         return Optional.of(standalone);
     }
 
+    @Override
+    public ActionResult killScript(Target target) {
+        Optional<RudeClient> client = network.at(target.ip())
+                .filter(server -> exchange() && weather.reaches(target.ip()) && server.answers())
+                .map(Server::rudeClient);
+        if (client.isEmpty()) {
+            return new ActionResult.Unknown("no answer within 1 s");
+        }
+        if (!client.get().runsScript()) {
+            return new ActionResult.AlreadyDone();
+        }
+        return client.get().killScript() ? new ActionResult.Applied() : new ActionResult.Rejected("UNKILLABLE");
+    }
+
     ActionResult elect(Target replica, ValkeyAction.Failover takeover) {
         return run(new TreeMap<>(Map.of(replica.name(), replica)), takeover, elections);
     }
@@ -98,6 +113,7 @@ final class SimValkeyPort implements ValkeyPort {
         return network.at(target.ip())
                 .filter(server -> weather.reaches(target.ip())
                         && server.answers()
+                        && !server.rudeClient().runsScript()
                         && isMeant(target, server)
                         && server.admits(target.password()));
     }
@@ -165,6 +181,9 @@ final class SimValkeyPort implements ValkeyPort {
         }
         if (server.get().answers() && !server.get().admits(with.password())) {
             return new Unreachable(Unreachable.Reason.AUTHENTICATION, "WRONGPASS invalid username-password pair");
+        }
+        if (server.get().answers() && server.get().rudeClient().runsScript()) {
+            return new Unreachable(Unreachable.Reason.COMPLAINS, "BUSY Valkey is busy running a script");
         }
         return server.get().answers()
                 ? server.get().report(directives)

@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.sim.check.Goal;
 import com.gomomento.valkey.operator.sim.check.Violation;
-import com.gomomento.valkey.operator.sim.check.WorkingPassword;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
@@ -64,11 +63,11 @@ public final class SimulatedKubernetes {
 
     /** Starts with a seed, which decides all delays and where pods run. */
     public SimulatedKubernetes(long seed) {
-        Scenario empty = new Scenario(seed, 1, NODES, List.of(), List.of(), 0).with(Set.of(Trait.NOTES, Trait.LEASE));
+        Scenario empty =
+                new Scenario(seed, 1, NODES, List.of(), List.of(), 0).with(Set.of(Trait.SHORT_MANIFEST, Trait.LEASE));
         world = new World(empty, true, Program.PRODUCTION, true);
         // Only the test acts. In other worlds, simulated users follow the advice in the status.
         world.volumes().orElseThrow().rest();
-        world.invariants().add(new WorkingPassword(world.truth()));
         world.api().spreadOver(world.machines().up());
         world.api().listen(this::heard);
         partitions = new Partitions(world);

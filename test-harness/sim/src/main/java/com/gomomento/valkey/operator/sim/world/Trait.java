@@ -37,10 +37,15 @@ public enum Trait {
     /** A primary holds its changes back after some full syncs, and its replicas stall just before it is killed. */
     REPLICAS_LAG,
     /** A policy that sends images through a mirror arrives while the clusters run. It is no fault. */
-    MIRROR_POLICY;
+    MIRROR_POLICY,
+    /** Users write and drop {@code authentication} and {@code password}. In other worlds, a cluster without a password has {@code authentication: None}. */
+    SHORT_MANIFEST,
+    /** Servers have limits for their clients, which leak connections and run endless scripts. In other worlds, servers don't know those directives. */
+    RUDE_CLIENTS;
 
     /** The traits that every kind of world takes from its seed. */
-    static final Set<Trait> OF_SEED = Set.of(LEASE, CLOCKS_DRIFT, ONE_OBJECT, REPLICAS_LAG, MIRROR_POLICY);
+    static final Set<Trait> OF_SEED =
+            Set.of(LEASE, CLOCKS_DRIFT, ONE_OBJECT, REPLICAS_LAG, MIRROR_POLICY, SHORT_MANIFEST, RUDE_CLIENTS);
 
     /** Returns the traits of a scenario that names none. The ranges keep each seed the world that it was when a trait was added. */
     static Set<Trait> of(long seed) {
@@ -80,6 +85,12 @@ public enum Trait {
         }
         if (seed >= 10_200_000 && seed % 17 < 4) {
             traits.add(MIRROR_POLICY);
+        }
+        if (seed >= 10_600_000 && seed % 19 < 9) {
+            traits.add(SHORT_MANIFEST);
+        }
+        if (seed >= 10_600_000 && seed % 23 < 11) {
+            traits.add(RUDE_CLIENTS);
         }
         return traits;
     }

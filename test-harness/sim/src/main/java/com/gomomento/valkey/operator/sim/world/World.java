@@ -18,6 +18,7 @@ import com.gomomento.valkey.operator.sim.check.FewAtATime;
 import com.gomomento.valkey.operator.sim.check.Invariants;
 import com.gomomento.valkey.operator.sim.check.OneLead;
 import com.gomomento.valkey.operator.sim.check.Roster;
+import com.gomomento.valkey.operator.sim.check.StaysClosed;
 import com.gomomento.valkey.operator.sim.check.Truth;
 import com.gomomento.valkey.operator.sim.check.WorkingPassword;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
@@ -95,8 +96,11 @@ final class World {
         if (scenario.has(Trait.WAIT_FOR_KUBERNETES)) {
             api.failover(new FailoverPolicy(FailoverPolicy.OnNodeLoss.WAIT_FOR_KUBERNETES, Optional.empty()));
         }
-        if (scenario.has(Trait.NOTES) || scenario.has(Trait.ONE_OBJECT)) {
+        if (scenario.has(Trait.NOTES) || scenario.has(Trait.ONE_OBJECT) || scenario.has(Trait.SHORT_MANIFEST)) {
             api.installRestores();
+        }
+        if (scenario.has(Trait.SHORT_MANIFEST)) {
+            api.restores().orElseThrow().takeManifestsAsWritten();
         }
         if (scenario.has(Happening.Kind.TIGHT_QUOTA)) {
             api.leaveRoomForOnePod();
@@ -107,8 +111,13 @@ final class World {
         this.lease = scenario.has(Trait.LEASE) ? Optional.of(new SimLease()) : Optional.empty();
         this.invariants = new Invariants(truth, lease.isPresent() || (scenario.operators() == 1 && !joined));
         lease.ifPresent(shared -> invariants.add(new OneLead(truth, shared)));
-        if (scenario.has(Trait.ONE_OBJECT)) {
+        if (scenario.has(Trait.ONE_OBJECT) || scenario.has(Trait.SHORT_MANIFEST)) {
             invariants.add(new WorkingPassword(truth));
+        }
+        if (scenario.has(Trait.SHORT_MANIFEST)) {
+            StaysClosed closed = new StaysClosed(truth);
+            invariants.add(closed);
+            api.listen(closed::heard);
         }
         api.listen(truth.faults()::heard);
         api.listen(this::tellOfPods);
@@ -253,10 +262,11 @@ final class World {
             api.create(
                     ObjectKey.catalog(Kind.IMAGE, "valkey-" + version),
                     new Content.Image(new Catalog.Image("docker.io/valkey/valkey:" + version, version)));
-            api.create(ObjectKey.catalog(Kind.CONFIG, config(version)), configOf(version, firstInputs()));
+            api.create(ObjectKey.catalog(Kind.CONFIG, config(version)), owners.addTo(configOf(version, firstInputs())));
         }
         backups.ifPresent(present -> present.users().begin());
         owners.begin();
+        new RudeClients(this).begin();
         if (scenario.has(Trait.MIRROR_POLICY)) {
             timeline.after(new Dice(scenario.seed()).between(5_000, 20_000), api.admission()::mirrorImages);
         }

@@ -37,16 +37,23 @@ class MirrorPolicyTest {
                 .orElseThrow();
     }
 
-    /** Returns how many servers start for a failover and in the minutes after it. */
-    private int failOver() {
-        int before = kubernetes.world().roster().all().size();
+    /** Other shards may fail over, too, because the operator spreads the primaries again. */
+    private long serversOfFirstShard() {
+        return kubernetes.world().roster().all().stream()
+                .filter(server -> server.shard().index() == 0)
+                .count();
+    }
+
+    /** Returns how many servers of its shard start for a failover and in the minutes after it. */
+    private long failOver() {
+        long before = serversOfFirstShard();
         kubernetes.killPrimary("shop", 0);
         kubernetes.awaitState("shop", ClusterState.ACTIVE);
         kubernetes.pass(Duration.ofSeconds(100));
         assertThat(kubernetes.status("shop").state()).isEqualTo(ClusterState.ACTIVE);
         assertThat(kubernetes.status("shop").loss()).isEmpty();
         assertThat(kubernetes.lostWrites("shop")).isZero();
-        return kubernetes.world().roster().all().size() - before;
+        return serversOfFirstShard() - before;
     }
 
     @ParameterizedTest

@@ -155,7 +155,7 @@ class SimulatedKubernetesTest {
         kubernetes.apply(object("ValkeyConfig", "ours", "imageRef: valkey-9.1"));
         kubernetes.awaitState("shop", ACTIVE);
 
-        assertThat(kubernetes.status("shop").version()).contains("9.1.0");
+        assertThat(kubernetes.status("shop").version()).contains("9.1.2");
     }
 
     @Test
@@ -166,7 +166,7 @@ class SimulatedKubernetesTest {
 
         kubernetes.awaitState("shop", ACTIVE);
 
-        assertThat(kubernetes.status("shop").version()).contains("8.1.1");
+        assertThat(kubernetes.status("shop").version()).contains("8.1.9");
     }
 
     /** The simulator gives such claims its own class, as an admission policy may. Each pod would seem outdated, and be replaced without end. */

@@ -1,0 +1,73 @@
+package com.gomomento.valkey.operator.sim.world;
+
+import static com.gomomento.valkey.operator.core.model.ClusterState.ACTIVE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.sim.valkey.Server;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the operator does about a script that never ends. The seeds have such scripts, and leaks of connections, beside all else. */
+class RudeClientsTest {
+
+    private static final Duration NOTICED = Duration.ofSeconds(40);
+    private static final Duration ENDED = Duration.ofSeconds(65);
+
+    private final SimulatedKubernetes kubernetes = new SimulatedKubernetes();
+
+    private Server block(String spec, boolean writes) {
+        kubernetes.apply(
+                "{apiVersion: valkey.gomomento.com/v1alpha1, kind: ValkeyCluster, metadata: {name: shop}, spec: {"
+                        + spec + "}}");
+        kubernetes.awaitState("shop", ACTIVE);
+        kubernetes.pass(NOTICED);
+        Server primary = kubernetes.world().network().running().stream()
+                .filter(server -> !server.serves().isEmpty())
+                .findFirst()
+                .orElseThrow();
+        new RudeClients(kubernetes.world()).runScript(primary, writes);
+        kubernetes.pass(NOTICED);
+        assertThat(kubernetes.status("shop").message()).contains("a client's script has blocked pod");
+        assertThat(kubernetes
+                        .status("shop")
+                        .condition("Available")
+                        .orElseThrow()
+                        .holds())
+                .isFalse();
+        kubernetes.pass(ENDED);
+        return primary;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shards: 3", "mode: Standalone, replicasPerShard: 0"})
+    void aScriptThatOnlyReadsIsKilled(String spec) {
+        Server primary = block(spec, false);
+
+        assertThat(primary.rudeClient().runsScript()).isFalse();
+        assertThat(primary.hasEnded()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shards: 3", "shards: 1", "mode: Standalone", "replicasPerShard: 0, storage: {size: 1Gi}"})
+    void aScriptThatHasWrittenEndsWithItsServerIfThereIsAnotherCopy(String spec) {
+        Server primary = block(spec, true);
+
+        assertThat(primary.hasEnded()).isTrue();
+        kubernetes.awaitState("shop", ACTIVE);
+        assertThat(kubernetes.lostWrites("shop")).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "replicasPerShard: 0, true, no replica and no volume has its data",
+        "failover: {busySeconds: 0}, false, so the operator does not end it"
+    })
+    void aScriptGoesOnIfItBlocksTheOnlyCopyOrHasNoLimit(String spec, boolean writes, String message) {
+        Server primary = block(spec, writes);
+
+        assertThat(primary.rudeClient().runsScript()).isTrue();
+        assertThat(kubernetes.status("shop").message()).contains(message);
+    }
+}

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * S39: a failover of a primary with a volume loses at most 12 s of writes. The promise is for one or two shards, and begins when a replica has
- * been in sync for as long as an operator needs to see that. A planned failover lets it begin anew.
+ * been in sync for as long as an operator needs to see that. A planned failover and {@code spec.paused} let it begin anew.
  */
 public final class BoundedLoss extends Invariant {
 
@@ -44,7 +44,10 @@ public final class BoundedLoss extends Invariant {
     public void served(Roster.Instance instance, int slot) {
         List<Roster.Instance> others = truth().roster().existing(instance.clusterUid());
         Server server = instance.server();
-        if (server.persistence().isEmpty() || server.view().voters().size() > MOST_SHARDS) {
+        boolean paused = truth().cluster(instance.clusterUid())
+                .filter(cluster -> cluster.cluster().spec().paused())
+                .isPresent();
+        if (paused || server.persistence().isEmpty() || server.view().voters().size() > MOST_SHARDS) {
             primaries.remove(server.id());
             return;
         }

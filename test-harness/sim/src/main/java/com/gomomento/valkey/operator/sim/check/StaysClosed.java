@@ -35,12 +35,15 @@ public final class StaysClosed extends Invariant {
 
     /** Notes what users write. */
     public void heard(ApiServer.Change change) {
-        if (change.object().content() instanceof Content.Cluster cluster
-                && cluster.spec().data().own().authentication().equals(Optional.of(Authentication.NONE))) {
+        if (change.object().content() instanceof Content.Cluster cluster && saysNone(cluster)) {
             allowed.add(change.object().key().name());
         } else if (change.object().content() instanceof Content.Config(Catalog.Config config)) {
             openInConfig |= config.details().authentication().equals(Optional.of(Authentication.NONE));
         }
+    }
+
+    private static boolean saysNone(Content.Cluster cluster) {
+        return cluster.spec().data().own().authentication().equals(Optional.of(Authentication.NONE));
     }
 
     @Override
@@ -68,6 +71,13 @@ public final class StaysClosed extends Invariant {
 
     @Override
     public void foundActive(String clusterUid) {
+        // The cluster is to be open again. An operator may not have heard yet of its own write that closed the file.
+        if (truth().cluster(clusterUid)
+                .map(Stored::cluster)
+                .filter(StaysClosed::saysNone)
+                .isPresent()) {
+            return;
+        }
         for (Stored secret : truth().owned(Kind.SECRET, clusterUid)) {
             if (secret.content() instanceof Content.Access(AclFile file) && !Account.isOpen(file.users())) {
                 check(

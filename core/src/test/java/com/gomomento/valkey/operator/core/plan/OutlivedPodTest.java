@@ -76,6 +76,24 @@ class OutlivedPodTest {
         assertThat(after.status().nodes()).hasSize(1);
     }
 
+    /** It was cut off while all other pods were lost, and their successors hold new data. */
+    @Test
+    void aPrimaryOfTheEarlierClusterIsNotIntroducedToTheOwnerOfItsSlots() {
+        Scene scene = Scene.active(1, 0);
+        SceneNode old = toldToEnd(scene.node(0, 0));
+        old.met = false;
+        old.epoch = 5;
+        SceneNode fresh = successor(scene, old);
+        fresh.met = true;
+        fresh.joined = true;
+        fresh.slots = old.slots;
+        fresh.epoch = 1;
+
+        Plan plan = scene.plan();
+        assertThat(actions(plan, ValkeyAction.Meet.class)).isEmpty();
+        assertThat(plan.status().state()).isEqualTo(ClusterState.ACTIVE);
+    }
+
     /** One answer that is lost must not cost all of its data. */
     @Test
     void whatAServerWithoutAPodHadIsNotGivenAwayAtOnce() {

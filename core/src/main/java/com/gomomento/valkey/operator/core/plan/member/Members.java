@@ -3,6 +3,8 @@ package com.gomomento.valkey.operator.core.plan.member;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
@@ -12,6 +14,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,8 +55,28 @@ public final class Members {
                 .filter(Member::live)
                 .map(Member::liveId)
                 .collect(Collectors.toSet());
-        members.replaceAll((name, member) -> member.outlivesPod() && !needed(member, alive) ? member.asLost() : member);
+        List<Member> staying = members.values().stream()
+                .filter(member -> member.live() && !member.outlivesPod())
+                .toList();
+        members.replaceAll((name, member) ->
+                member.outlivesPod() && (!needed(member, alive) || isOfEarlierCluster(member, staying))
+                        ? member.asLost()
+                        : member);
         return members;
+    }
+
+    /**
+     * True if the cluster was formed anew while this server was away, so that strangers own its slots. Their config epochs have begun
+     * again, so it could win the slots at an introduction. The owners would then delete their keys, and its kubelet would end the last copy.
+     */
+    private static boolean isOfEarlierCluster(Member member, List<Member> staying) {
+        Beliefs view = member.answer().orElseThrow().view();
+        return member.ownsSlots()
+                && staying.stream().allMatch(other -> view.of(other.liveId()).isEmpty())
+                && staying.stream()
+                        .map(Member::slots)
+                        .reduce(member.slots(), SlotSet::minus)
+                        .isEmpty();
     }
 
     /**

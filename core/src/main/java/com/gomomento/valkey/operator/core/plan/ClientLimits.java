@@ -63,6 +63,14 @@ public final class ClientLimits {
         return allBuffers(maxmemory) / 2;
     }
 
+    /**
+     * Returns how much may wait for one subscriber, and {@link #BUS_BUFFER}. A message waits in both places at once, and the bus does not
+     * count towards {@link #ALL_BUFFERS}.
+     */
+    public static long messageBuffer(long maxmemory) {
+        return allBuffers(maxmemory) / 8;
+    }
+
     /** Returns {@link #CONNECTIONS} for a container with so much memory, of which idle connections may take a quarter. */
     public static long connections(long containerBytes, boolean tls) {
         long fit = containerBytes / 4 / (tls ? BYTES_A_TLS_CONNECTION : BYTES_A_CONNECTION);

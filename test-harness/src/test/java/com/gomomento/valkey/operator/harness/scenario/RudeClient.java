@@ -40,6 +40,7 @@ public final class RudeClient implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final String VALUE = "v".repeat(20_000);
     private static final int READS = 100_000;
+    private static final int CONNECTIONS_AT_ONCE = 1_200;
 
     private final String host;
     private final Door door;
@@ -133,6 +134,10 @@ public final class RudeClient implements AutoCloseable {
                 open.removeLast();
                 connection.close();
                 return;
+            }
+            // A small server closes fast floods of connections, and the test would run out of file descriptors.
+            if (open.size() > CONNECTIONS_AT_ONCE) {
+                Patience.pause(Duration.ofMillis(10));
             }
         }
     }

@@ -84,15 +84,14 @@ public final class ClientBuffersRule implements Rule.Repair {
 
         SortedMap<String, String> wanted = new TreeMap<>(Map.of(
                 ClientLimits.ALL_BUFFERS, Long.toString(all), ClientLimits.LONGEST_STRING, Long.toString(longest)));
-        wanted.put(ClientLimits.BUS_BUFFER, Long.toString(ClientLimits.oneBuffer(maxmemory)));
+        wanted.put(ClientLimits.BUS_BUFFER, Long.toString(ClientLimits.messageBuffer(maxmemory)));
         ClientLimits.UNCOUNTED_REPLIES.forEach(name -> wanted.put(name, "0"));
         // A server that does not report a directive does not know it.
         wanted.entrySet()
                 .removeIf(entry -> entry.getValue().equals(told.getOrDefault(entry.getKey(), entry.getValue())));
         wanted.keySet().removeIf(name -> situation.isSetByUser(name, member));
 
-        String kinds = outputBuffers(
-                told.getOrDefault(ServerConfig.BUFFER_LIMIT, ""), ClientLimits.oneBuffer(maxmemory), member, situation);
+        String kinds = outputBuffers(told.getOrDefault(ServerConfig.BUFFER_LIMIT, ""), maxmemory, member, situation);
         if (!kinds.isEmpty()) {
             wanted.put(ServerConfig.BUFFER_LIMIT, kinds);
         }
@@ -100,7 +99,7 @@ public final class ClientBuffersRule implements Rule.Repair {
     }
 
     /** Returns the limits that have to change. The directive has one for each kind of client, and a user may have set only some. */
-    private static String outputBuffers(String told, long bytes, Member member, Situation situation) {
+    private static String outputBuffers(String told, long maxmemory, Member member, Situation situation) {
         String users = Stream.concat(
                         Stream.of(situation.spec().server().directives()),
                         situation.inputs().directives().written(member).map(Directives::values).stream())
@@ -110,7 +109,10 @@ public final class ClientBuffersRule implements Rule.Repair {
         List<String> changes = new ArrayList<>();
         for (Matcher limit = OF_KIND.matcher(told); limit.find(); ) {
             String kind = limit.group(1);
-            String hard = Long.toString(kind.equals("pubsub") ? Math.min(bytes, SUBSCRIBER_BYTES) : bytes);
+            String hard = Long.toString(
+                    kind.equals("pubsub")
+                            ? Math.min(ClientLimits.messageBuffer(maxmemory), SUBSCRIBER_BYTES)
+                            : ClientLimits.oneBuffer(maxmemory));
             if (!users.contains(kind) && !hard.equals(limit.group(2))) {
                 changes.add(String.join(" ", kind, hard, limit.group(3)));
             }

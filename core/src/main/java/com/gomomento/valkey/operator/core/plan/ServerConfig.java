@@ -30,6 +30,7 @@ import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +41,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -136,6 +138,14 @@ public final class ServerConfig {
                     // That helps where the kernel may end a single process of a container.
                     "oom-score-adj", "yes",
                     "oom-score-adj-values", "0 0 800")));
+
+    /** The directives that the operator may set on any running server. */
+    private static final Set<String> SET_AT_RUN_TIME = Stream.of(
+                    COPY_DEFAULTS.keySet(),
+                    ClientLimits.NAMES,
+                    List.of(BUFFER_LIMIT, BACKLOG, PING_PERIOD, NodeTimeout.DIRECTIVE, ON_FAILED_COMMAND))
+            .flatMap(Collection::stream)
+            .collect(Collectors.toUnmodifiableSet());
 
     private static final SortedMap<String, String> DEFAULTS = new TreeMap<>(Map.of(
             // The cache is lost with its pod, so it gains nothing from snapshots, and a fork doubles its memory.
@@ -323,13 +333,7 @@ public final class ServerConfig {
         // ServerTargets caches the result. Whatever this method reads from the pod must be part of the key of that
         // cache.
         SortedSet<String> names = usersDirectives(pod, known);
-        names.addAll(COPY_DEFAULTS.keySet());
-        names.addAll(ClientLimits.NAMES);
-        names.add(BUFFER_LIMIT);
-        names.add(BACKLOG);
-        names.add(PING_PERIOD);
-        names.add(NodeTimeout.DIRECTIVE);
-        names.add(ON_FAILED_COMMAND);
+        names.addAll(SET_AT_RUN_TIME);
         if (pod.details().volume().isPresent()) {
             names.addAll(VolumeDirectives.AT_RUN_TIME);
             names.add(LoadDirectives.MIN_REPLICAS);
@@ -358,14 +362,7 @@ public final class ServerConfig {
 
     /** True if the operator sets this directive by itself, at run time, for replication, a failover, the append-only file or its clients. */
     public static boolean isSetByOperator(String directive) {
-        return COPY_DEFAULTS.containsKey(directive)
-                || ClientLimits.NAMES.contains(directive)
-                || directive.equals(BACKLOG)
-                || directive.equals(BUFFER_LIMIT)
-                || directive.equals(PING_PERIOD)
-                || directive.equals(NodeTimeout.DIRECTIVE)
-                || directive.equals(ON_FAILED_COMMAND)
-                || VolumeDirectives.AT_RUN_TIME.contains(directive);
+        return SET_AT_RUN_TIME.contains(directive) || VolumeDirectives.AT_RUN_TIME.contains(directive);
     }
 
     /**

@@ -23,7 +23,6 @@ public final class BusPolicyManifest {
     /** All operators of this project have this label, however they were installed. */
     private static final Map<String, String> OPERATOR = Map.of("app", "valkey-operator");
 
-    private static final int EXPORTER_PORT = 9121;
     private static final int LAST_PORT = 65_535;
 
     private BusPolicyManifest() {}
@@ -98,7 +97,7 @@ public final class BusPolicyManifest {
                 "ports",
                 List.of(
                         tcp(ServerConfig.CLIENT_PORT),
-                        tcp(EXPORTER_PORT),
+                        tcp(ExporterContainer.PORT),
                         Map.of("protocol", "TCP", "port", 1, "endPort", ServerConfig.BUS_PORT - 1),
                         Map.of("protocol", "TCP", "port", ServerConfig.BUS_PORT + 1, "endPort", LAST_PORT),
                         Map.of("protocol", "UDP")));

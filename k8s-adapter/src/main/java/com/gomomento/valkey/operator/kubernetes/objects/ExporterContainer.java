@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** Builds the container of an exporter. It is a sidecar in Kubernetes' sense, so the kubelet restarts it, and never the server. */
 final class ExporterContainer {
-    private static final int PORT = 9121;
+    static final int PORT = 9121;
     private static final String LOGIN_VOLUME = "exporter-login";
     private static final String LOGIN_DIR = "/etc/valkey/exporter";
 

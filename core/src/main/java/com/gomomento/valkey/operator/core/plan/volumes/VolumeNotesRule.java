@@ -43,6 +43,10 @@ public final class VolumeNotesRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
+        if (situation.volumes().all().isEmpty()) {
+            return;
+        }
+        Optional<Boolean> open = situation.inputs().accessFile().map(file -> Account.isOpen(file.users()));
         for (Volume volume : situation.volumes().all()) {
             if (volume.terminating() || mustStayUnchanged(volume, draft)) {
                 continue;
@@ -50,10 +54,7 @@ public final class VolumeNotesRule implements Rule.Repair {
             SortedMap<String, String> notes = seen(volume, situation, draft);
             notes.putAll(draft.volumes().notes(volume));
             if (notes.containsKey(VolumeNotes.POSITION) || VolumeNotes.has(volume, VolumeNotes.POSITION)) {
-                situation
-                        .inputs()
-                        .accessFile()
-                        .ifPresent(file -> notes.put(VolumeNotes.OPEN, Account.isOpen(file.users()) ? "true" : ""));
+                open.ifPresent(is -> notes.put(VolumeNotes.OPEN, is ? "true" : ""));
             }
             notes.entrySet().removeIf(note -> note.getValue().equals(VolumeNotes.text(volume, note.getKey())));
             boolean owned = situation

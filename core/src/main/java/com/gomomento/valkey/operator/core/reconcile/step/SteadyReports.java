@@ -82,11 +82,11 @@ public final class SteadyReports {
         return before.fork().equals(now.fork())
                 && now.commandsPerSecond() <= before.commandsPerSecond() * 3 / 2 + FEW_COMMANDS_A_SECOND
                 && now.bytesPerSecond() <= before.bytesPerSecond() * 3 / 2 + FEW_BYTES_A_SECOND
-                && before.details().equals(withSizeOf(before.details(), now.details()));
+                && before.details().equals(withoutUsualChanges(before.details(), now.details()));
     }
 
     /** Returns {@code now} with the earlier number of connections. It also has the earlier size of its append-only file, if that has hardly grown. */
-    private static LoadDetails withSizeOf(LoadDetails before, LoadDetails now) {
+    private static LoadDetails withoutUsualChanges(LoadDetails before, LoadDetails now) {
         long bytes = before.appendOnlyFile().map(AppendOnlyFile::bytes).orElse(0L);
         ClientCounts clients =
                 new ClientCounts(before.clients().connections(), now.clients().closedForBuffers());

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan;
 
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import java.util.List;
 import java.util.stream.Stream;
@@ -48,14 +49,28 @@ public final class ClientLimits {
 
     private static final long BYTES_A_TLS_CONNECTION = 48 << 10;
 
+    /** A request of many short words takes so much more memory than the server counts for it. */
+    private static final double TAKEN_FOR_A_COUNTED_BYTE = 2.5;
+
     /** With a smaller {@code maxmemory}, the limits would close ordinary clients. */
     private static final long LEAST_MAXMEMORY = 24 << 20;
 
     private ClientLimits() {}
 
-    /** Returns {@link #ALL_BUFFERS}. A value of an eighth of {@code maxmemory} counts twice while it is written, and is rounded up by a quarter. */
+    /** Returns the highest {@link #ALL_BUFFERS}. A value of an eighth of {@code maxmemory} counts twice while it is written, and is rounded up by a quarter. */
     public static long allBuffers(long maxmemory) {
         return Math.max(LEAST_MAXMEMORY, maxmemory) / 3;
+    }
+
+    /**
+     * Returns {@link #ALL_BUFFERS} for a server that holds so much data. It is between an eighth of {@code maxmemory} and {@link #allBuffers}.
+     *
+     * @param containerBytes the memory limit, or 0 if there is none
+     */
+    public static long buffersBeside(long dataBytes, long maxmemory, long containerBytes) {
+        long most = allBuffers(maxmemory);
+        long free = MemoryBudget.largestMaxmemory(containerBytes) - Math.min(dataBytes, maxmemory);
+        return containerBytes == 0 ? most : Math.clamp((long) (free / TAKEN_FOR_A_COUNTED_BYTE), most * 3 / 8, most);
     }
 
     /** Returns how much may wait for one client. Only this limit holds within one command, such as an {@code MGET} of many values. */

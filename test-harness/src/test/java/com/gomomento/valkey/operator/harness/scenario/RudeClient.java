@@ -21,6 +21,8 @@ public final class RudeClient implements AutoCloseable {
         FLOODS,
         /** It begins a request that never ends, and asks for a string of 400 MB. */
         SENDS_TOO_MUCH,
+        /** It begins a request of short words that never ends, like a {@code DEL} of millions of keys. */
+        SENDS_MANY_WORDS,
         /** It watches ever more keys. */
         WATCHES,
         /** It queues ever more commands in a transaction. */
@@ -94,11 +96,9 @@ public final class RudeClient implements AutoCloseable {
             case SENDS_TOO_MUCH -> {
                 RespConnection connection = connect();
                 connection.call("SETRANGE", ownKey(connection), "400000000", "x");
-                connection.sendText("*1000000\r\n");
-                while (!closed) {
-                    connection.sendText("$" + VALUE.length() + "\r\n" + VALUE + "\r\n");
-                }
+                sendWithoutEnd(connection, VALUE);
             }
+            case SENDS_MANY_WORDS -> sendWithoutEnd(connect(), "session:123456789012");
             case WATCHES -> {
                 RespConnection connection = connect();
                 String key = ownKey(connection);
@@ -117,6 +117,14 @@ public final class RudeClient implements AutoCloseable {
             case LEAKS_CONNECTIONS -> leak();
             case READS_FOR_EVER -> script("redis.call('GET', KEYS[1])");
             case WRITES_FOR_EVER -> script("redis.call('SET', KEYS[1], 'of the script')");
+        }
+    }
+
+    private void sendWithoutEnd(RespConnection connection, String word) throws IOException {
+        String words = ("$" + word.length() + "\r\n" + word + "\r\n").repeat(VALUE.length() / word.length());
+        connection.sendText("*100000000\r\n");
+        while (!closed) {
+            connection.sendText(words);
         }
     }
 

@@ -23,6 +23,13 @@ class RudeClientsIT {
     private static final Duration RUDE = Duration.ofSeconds(3);
     private static final int VALUE_BYTES = 20_000;
     private static final int MOST_KEYS = 7_000;
+    private static final List<Habit> WITH_BUFFERS = List.of(
+            Habit.READS_TOO_MUCH,
+            Habit.NEVER_READS,
+            Habit.SENDS_TOO_MUCH,
+            Habit.SENDS_MANY_WORDS,
+            Habit.WATCHES,
+            Habit.QUEUES);
 
     @ParameterizedTest(name = "{0} with {1} on server {2}")
     @CsvSource({"Cluster, 64Mi, 9.1.2", "Standalone, 64Mi, 8.1.1", "Cluster, 1Gi, 8.1.1", "Standalone, 1Gi, 9.1.2"})
@@ -39,8 +46,7 @@ class RudeClientsIT {
             }
         }
 
-        List<Habit> withBuffers = new ArrayList<>(
-                List.of(Habit.READS_TOO_MUCH, Habit.NEVER_READS, Habit.SENDS_TOO_MUCH, Habit.WATCHES, Habit.QUEUES));
+        List<Habit> withBuffers = new ArrayList<>(WITH_BUFFERS);
         // The manual's "Limits for clients" says which pods a flood on the cluster bus can end.
         if (mode.equals("Standalone") || memory.equals("1Gi")) {
             withBuffers.add(Habit.FLOODS);
@@ -56,12 +62,7 @@ class RudeClientsIT {
         cluster.patch(Map.of("replicasPerShard", 1));
         Patience.until(LIMIT, "a full sync", () -> call(host, "INFO").text().contains("rdb_bgsave_in_progress:1"));
         call(host, "CONFIG", "SET", "rdb-key-save-delay", "0");
-        for (Habit habit : withBuffers) {
-            scenario.history().note("a client " + habit);
-            try (RudeClient _ = new RudeClient(habit, host, application)) {
-                Patience.pause(RUDE);
-            }
-        }
+        misbehave(withBuffers, host, application, scenario);
         cluster.awaitState("Active", LIMIT);
         new Backups(scenario).awaitAdvice(cluster, "has closed connections within the last hour");
         assertThat(scenario.history().podNames()).hasSize(2);
@@ -87,6 +88,34 @@ class RudeClientsIT {
             assertThat(call(address, "KEYS", "key:*").items()).hasSize(keys);
         }
         assertThat(cluster.view().conditions()).doesNotContain("DataLost=True", "OutOfMemory=True");
+    }
+
+    @ParameterizedTest(name = "{0} with {1} on server {2}")
+    @CsvSource({"Cluster, 64Mi, 9.1.2", "Cluster, 128Mi, 8.1.1", "Standalone, 256Mi, 9.1.2"})
+    void aFullServerOutlivesItsClients(String mode, String memory, String version, Scenario scenario)
+            throws IOException {
+        ValkeyClusterHandle cluster = create(scenario, version, memory, Map.of("mode", mode));
+        Door application = new Binding(scenario, "shop").door();
+        String host = cluster.addresses().getFirst();
+        long maxmemory = maxmemory(host);
+        int keys = 0;
+        try (RespConnection connection = RespConnection.open(host, application, LIMIT)) {
+            while (connection.call("SET", "key:" + keys, "v".repeat(3_500)) instanceof Reply.Text) {
+                keys++;
+            }
+            // The rude clients need room for a key of their own.
+            for (int i = 0; i < 200; i++) {
+                connection.call("DEL", "key:" + --keys);
+            }
+        }
+        Patience.until(LIMIT, "a lower limit", () -> directive(host, "maxmemory-clients") <= maxmemory / 6);
+
+        misbehave(WITH_BUFFERS, host, application, scenario);
+
+        assertThat(call(host, "KEYS", "key:*").items()).hasSize(keys);
+        assertThat(scenario.history().podNames()).hasSize(1);
+        call(host, "FLUSHALL");
+        Patience.until(LIMIT, "the usual limit", () -> directive(host, "maxmemory-clients") == maxmemory / 3);
     }
 
     @ParameterizedTest(name = "server {0}")
@@ -140,9 +169,22 @@ class RudeClientsIT {
         return cluster;
     }
 
+    private static void misbehave(List<Habit> habits, String host, Door door, Scenario scenario) {
+        for (Habit habit : habits) {
+            scenario.history().note("a client " + habit);
+            try (RudeClient _ = new RudeClient(habit, host, door)) {
+                Patience.pause(RUDE);
+            }
+        }
+    }
+
     private static long maxmemory(String host) {
+        return directive(host, "maxmemory");
+    }
+
+    private static long directive(String host, String name) {
         return Long.parseLong(
-                call(host, "CONFIG", "GET", "maxmemory").items().getLast().text());
+                call(host, "CONFIG", "GET", name).items().getLast().text());
     }
 
     private static Reply call(String host, String... command) {

@@ -1,6 +1,8 @@
 package com.gomomento.valkey.operator.core.plan.config;
 
+import com.gomomento.valkey.operator.core.declare.MemorySize;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ClientLimits;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
@@ -21,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,7 +32,7 @@ import java.util.stream.Stream;
 /**
  * Gap: a client that asks for much and reads little could get a server OOM-killed.
  *
- * <p>Action: set the {@link ClientLimits} for buffers that fit the server's {@code maxmemory}. Tell the user if the server has closed clients.
+ * <p>Action: set the {@link ClientLimits} for buffers that fit the server's {@code maxmemory}, and the room beside its data. Tell the user if the server has closed clients.
  *
  * <p>Evidence: what the server reports. Directives that the user has set are left alone.
  *
@@ -56,9 +59,8 @@ public final class ClientBuffersRule implements Rule.Repair {
     public void apply(Situation situation, Draft draft) {
         for (Member member : situation.live()) {
             ShardMemory.limits(member, situation)
-                    .map(PodLimits::maxmemory)
-                    .filter(maxmemory -> maxmemory != Long.MAX_VALUE && !member.outlivesPod())
-                    .map(maxmemory -> change(member, maxmemory, situation))
+                    .filter(limits -> limits.maxmemory() != Long.MAX_VALUE && !member.outlivesPod())
+                    .map(limits -> change(member, limits, situation))
                     .filter(change -> !change.isEmpty())
                     .ifPresent(change ->
                             draft.act(new ValkeyAction.SetDirectives(member.name(), member.liveId(), change)));
@@ -73,14 +75,17 @@ public final class ClientBuffersRule implements Rule.Repair {
                                         + " let that client read its replies, or send and ask for less at once, or raise resources.memory"));
     }
 
-    private static SortedMap<String, String> change(Member member, long maxmemory, Situation situation) {
+    private static SortedMap<String, String> change(Member member, PodLimits limits, Situation situation) {
         SortedMap<String, String> told = member.answer().orElseThrow().directives();
-        long all = ClientLimits.allBuffers(maxmemory);
+        long maxmemory = limits.maxmemory();
+        long all = allBuffers(member.answer().orElseThrow(), limits);
         // No client reaches a shard that is being filled, and its data may have longer strings.
         boolean filled = Filling.of(situation)
                 .filter(fill -> fill.closes(member.shard()))
                 .isPresent();
-        long longest = filled ? ClientLimits.USUAL_STRING_BYTES : Math.min(all, ClientLimits.USUAL_STRING_BYTES);
+        long longest = filled
+                ? ClientLimits.USUAL_STRING_BYTES
+                : Math.min(ClientLimits.allBuffers(maxmemory), ClientLimits.USUAL_STRING_BYTES);
 
         SortedMap<String, String> wanted = new TreeMap<>(Map.of(
                 ClientLimits.ALL_BUFFERS, Long.toString(all), ClientLimits.LONGEST_STRING, Long.toString(longest)));
@@ -91,15 +96,27 @@ public final class ClientBuffersRule implements Rule.Repair {
                 .removeIf(entry -> entry.getValue().equals(told.getOrDefault(entry.getKey(), entry.getValue())));
         wanted.keySet().removeIf(name -> situation.isSetByUser(name, member));
 
-        String kinds = outputBuffers(told.getOrDefault(ServerConfig.BUFFER_LIMIT, ""), maxmemory, member, situation);
+        String kinds =
+                outputBuffers(told.getOrDefault(ServerConfig.BUFFER_LIMIT, ""), maxmemory, all, member, situation);
         if (!kinds.isEmpty()) {
             wanted.put(ServerConfig.BUFFER_LIMIT, kinds);
         }
         return wanted;
     }
 
+    /** A new limit allows for a tenth of {@code maxmemory} of growth. It stays until the data has grown or shrunk by that much. */
+    private static long allBuffers(NodeReport.Reachable server, PodLimits limits) {
+        LongUnaryOperator afterGrowth = tenths -> ClientLimits.buffersBeside(
+                server.memory().usedBytes() + tenths * (limits.maxmemory() / 10),
+                limits.maxmemory(),
+                limits.own().memoryBytes());
+        return MemorySize.parseBytes(server.directives().getOrDefault(ClientLimits.ALL_BUFFERS, ""))
+                .filter(present -> present <= afterGrowth.applyAsLong(0) && present >= afterGrowth.applyAsLong(2))
+                .orElseGet(() -> afterGrowth.applyAsLong(1));
+    }
+
     /** Returns the limits that have to change. The directive has one for each kind of client, and a user may have set only some. */
-    private static String outputBuffers(String told, long maxmemory, Member member, Situation situation) {
+    private static String outputBuffers(String told, long maxmemory, long all, Member member, Situation situation) {
         String users = Stream.concat(
                         Stream.of(situation.spec().server().directives()),
                         situation.inputs().directives().written(member).map(Directives::values).stream())
@@ -112,7 +129,7 @@ public final class ClientBuffersRule implements Rule.Repair {
             String hard = Long.toString(
                     kind.equals("pubsub")
                             ? Math.min(ClientLimits.messageBuffer(maxmemory), SUBSCRIBER_BYTES)
-                            : ClientLimits.oneBuffer(maxmemory));
+                            : Math.min(ClientLimits.oneBuffer(maxmemory), all));
             if (!users.contains(kind) && !hard.equals(limit.group(2))) {
                 changes.add(String.join(" ", kind, hard, limit.group(3)));
             }

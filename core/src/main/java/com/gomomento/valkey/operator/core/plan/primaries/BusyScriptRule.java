@@ -64,10 +64,10 @@ public final class BusyScriptRule implements Rule.Repair {
             return;
         }
         if (!hasCopy(member, since, situation)) {
-            draft.because(
-                    kind,
-                    blocked
-                            + ", and can't be killed because it has written; no replica and no volume has its data, so the operator waits; deleting the pod ends the script and loses that data");
+            String outlook = pod.terminating()
+                    ? "; the pod is being deleted, and its kubelet ends the server after the grace period"
+                    : ", and can't be killed because it has written; no replica and no volume has its data, so the operator waits; deleting the pod ends the script and loses that data";
+            draft.because(kind, blocked + outlook);
             return;
         }
         draft.because(kind, blocked + "; the operator ends that pod, because a replica or a volume has its data");

@@ -5,7 +5,7 @@ import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.Map;
 import java.util.Optional;
 
-/** L1: in the end, no script blocks a server, and each server limits its clients' buffers. No server is left with the room for the operator's work. */
+/** L1: in the end, no script blocks a server, and each server limits its clients' buffers to what fits beside its data. No server is left with the room for the operator's work. */
 public final class LimitedClients {
 
     private LimitedClients() {}
@@ -25,6 +25,12 @@ public final class LimitedClients {
         }
         if ("0".equals(directives.get(ClientLimits.ALL_BUFFERS))) {
             return Optional.of("does not limit the buffers of its clients");
+        }
+        long buffers = Long.parseLong(directives.getOrDefault(ClientLimits.ALL_BUFFERS, "0"));
+        long leastUseful = ClientLimits.oneBuffer(server.report().memory().maxBytes());
+        if (buffers > leastUseful && buffers * 2 > server.freeBytes()) {
+            return Optional.of(
+                    "allows its clients " + buffers + " bytes, and has only " + server.freeBytes() + " free");
         }
         if (ClientLimits.IDLE_WHILE_FULL.equals(directives.get(ClientLimits.IDLE))) {
             return Optional.of("still closes idle connections");

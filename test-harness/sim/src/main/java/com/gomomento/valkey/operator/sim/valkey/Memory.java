@@ -200,6 +200,11 @@ final class Memory {
                 + running().map(this::added).orElse(0L);
     }
 
+    /** Returns what is left of the container while nothing is copied. */
+    long free() {
+        return limits.memoryBytes() - settled();
+    }
+
     /** Returns what the container holds while nothing is copied. */
     private long settled() {
         return PROCESS_BYTES + bytes + bytes * OVERHEAD_PERCENT / 100;

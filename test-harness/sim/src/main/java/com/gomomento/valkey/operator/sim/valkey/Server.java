@@ -396,6 +396,11 @@ public final class Server extends AdministeredServer {
         return data;
     }
 
+    /** Returns how many bytes of its container the data leaves free. */
+    public long freeBytes() {
+        return memory().free();
+    }
+
     Memory memory() {
         return memory;
     }

@@ -50,7 +50,7 @@ class StatusIT {
         scenario.check(cluster).settled(LIMIT);
         List<String> shown = get(scenario, "valkeyclusters");
         assertThat(shown.getFirst()).matches("NAME +STATE +SHARDS +REPLICAS +READY +VERSION +AGE *");
-        assertThat(shown.get(1)).matches("shop +Active +1 +1 +2/2 +9\\.1\\.0 +\\w+ *");
+        assertThat(shown.get(1)).matches("shop +Active +1 +1 +2/2 +9\\.1\\.2 +\\w+ *");
         List<String> wide = get(scenario, "vkc", "-o", "wide");
         assertThat(wide.getFirst()).matches("NAME +STATE +SHARDS +REPLICAS +READY +VERSION +AGE +CONFIG +MESSAGE *");
         assertThat(wide.get(1)).contains(scenario.plainConfig());

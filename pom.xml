@@ -51,6 +51,7 @@
     <archunit.version>1.5.1</archunit.version>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <record-builder.version>51</record-builder.version>
     <jmh.version>1.37</jmh.version>
     <palantir.version>2.103.0</palantir.version>
     <skipUnitTests>false</skipUnitTests>
@@ -240,7 +241,7 @@
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-test-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=com.gomomento.valkey.operator</arg>
+              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=com.gomomento.valkey.operator</arg>
               <!-- The compiler lives for seconds: the optimising JIT and a concurrent collector only cost it time. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
@@ -378,36 +379,6 @@
       <properties>
         <excludedGroups>long,fresh,needs-programs</excludedGroups>
       </properties>
-    </profile>
-    <profile>
-      <!-- Publishes a library's first name, too. Its jar in the folder target keeps that name, for class paths that have it. -->
-      <id>relocation</id>
-      <activation>
-        <file>
-          <exists>relocation.xml</exists>
-        </file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-install-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>relocation</id>
-                <phase>install</phase>
-                <goals>
-                  <goal>install-file</goal>
-                </goals>
-                <configuration>
-                  <file>relocation.xml</file>
-                  <pomFile>relocation.xml</pomFile>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- For ./dev release. -->

@@ -14,35 +14,4 @@
   <packaging>pom</packaging>
   <name>Valkey Operator: bill of materials</name>
   <description>The versions of the libraries and of all that they are built with, from the parent's dependencyManagement.</description>
-
-  <!-- The first names of the libraries. See relocation.xml in their modules. -->
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <groupId>com.gomomento.valkey.operator</groupId>
-        <artifactId>core</artifactId>
-        <version>0.7.0-SNAPSHOT</version>
-      </dependency>
-      <dependency>
-        <groupId>com.gomomento.valkey.operator</groupId>
-        <artifactId>logging</artifactId>
-        <version>0.7.0-SNAPSHOT</version>
-      </dependency>
-      <dependency>
-        <groupId>com.gomomento.valkey.operator</groupId>
-        <artifactId>valkey-adapter</artifactId>
-        <version>0.7.0-SNAPSHOT</version>
-      </dependency>
-      <dependency>
-        <groupId>com.gomomento.valkey.operator</groupId>
-        <artifactId>k8s-adapter</artifactId>
-        <version>0.7.0-SNAPSHOT</version>
-      </dependency>
-      <dependency>
-        <groupId>com.gomomento.valkey.operator</groupId>
-        <artifactId>simulator</artifactId>
-        <version>0.7.0-SNAPSHOT</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
 </project>

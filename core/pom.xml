@@ -21,6 +21,13 @@
 
   <dependencies>
     <dependency>
+      <!-- Only the compiler sees these annotations. It writes the builders and withers of the records that have one. -->
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+      <version>${record-builder.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
       <scope>test</scope>
@@ -40,14 +47,22 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Core sees java.base alone. Not a module descriptor: the jar plugin reads one with the JVM that runs Maven,
+            <!-- Core sees java.base, and java.compiler only for the @Generated of builders, which no class file keeps. Not a module descriptor: the jar plugin reads one with the JVM that runs Maven,
                  and fails where that is older than the descriptor. -->
             <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
                 <arg>--limit-modules</arg>
-                <arg>java.base</arg>
+                <arg>java.base,java.compiler</arg>
+                <arg>-AdefaultNotNull=true</arg>
               </compilerArgs>
+              <annotationProcessorPaths combine.children="append">
+                <path>
+                  <groupId>io.soabase.record-builder</groupId>
+                  <artifactId>record-builder-processor</artifactId>
+                  <version>${record-builder.version}</version>
+                </path>
+              </annotationProcessorPaths>
             </configuration>
           </execution>
         </executions>

@@ -21,13 +21,10 @@ release_image() {
 }
 
 release_libraries() {
-    local file repository=file://$DIST/maven
+    local repository=file://$DIST/maven
     echo "Libraries"
     ship_maven -P release -pl bom,operator-app,test-harness/sim -am deploy -Dmaven.install.skip \
         "-DaltDeploymentRepository=dist::$repository"
-    for file in "$CHECKOUT"/{*,test-harness/sim}/relocation.xml; do
-        ship_maven -N org.apache.maven.plugins:maven-deploy-plugin:deploy-file "-Dfile=$file" "-DpomFile=$file" "-Durl=$repository"
-    done
     tar -C "$DIST" --owner=0 --group=0 --remove-files -czf "$DIST/maven.tgz" maven
 }
 

@@ -83,15 +83,13 @@ rm -rf "$work/m2/com/gomomento"
 mkdir "$work/src"
 cp -r examples/embedding/src/{main,test} "$work/src"
 find "$work/src/test" -name '*.java' ! -name FailoverTest.java -delete
-sed s/valkey-operator-core/core/ examples/embedding/standalone.xml >"$work/pom.xml" # by its first name
+cp examples/embedding/standalone.xml "$work/pom.xml"
 git clone -q "file://$PWD" "$work/clone"
 maven -f "$work/clone/pom.xml" -pl bom,logging,valkey-adapter,test-harness/sim -am install -DskipUnitTests
 runs_example
 
 echo "== The example, with the libraries of the release"
 tar -C "$work" -xzf dist/maven.tgz
-runs_example
-cp examples/embedding/standalone.xml "$work/pom.xml"
 runs_example
 echo 'void main() { IO.println(new com.gomomento.valkey.operator.core.plan.MadeUpCluster(3, 1).killed(0, 0).explain()); }' >"$work/Ask.java"
 "$JAVA_HOME/bin/java" -cp "$work/target/dependency/*:$(find "$work/maven" -name '*-fixtures.jar')" "$work/Ask.java" | grep -c election

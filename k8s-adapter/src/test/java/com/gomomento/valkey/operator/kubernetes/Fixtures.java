@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.kubernetes;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Placement;
@@ -34,7 +35,8 @@ public final class Fixtures {
                 ServerVersion.parse("9.1.2"),
                 new Resources("500m", "1Gi", 1L << 30),
                 new TreeMap<>());
-        ClusterSpec spec = new ClusterSpec(KEY, 1, 3, 1, server, placement, List.of(), new TreeMap<>(podAnnotations));
+        ClusterSpec spec = new ClusterSpec(
+                KEY, 1, 3, 1, server, placement, List.of(), new TreeMap<>(podAnnotations), Endpoint.PLAIN);
         return new CreateMember(
                 new NodeName("orders-3f9a1"),
                 new ShardId(2),

@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.directive.Syntax;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
@@ -61,7 +62,15 @@ class DirectiveFuzzTest {
                 new Resources("1", "1Gi", 1L << 30),
                 new TreeMap<>(Map.of(name, inFile)));
         ClusterSpec spec = new ClusterSpec(
-                new ClusterKey("shop", "cache"), 1, 3, 1, server, Placement.ANYWHERE, List.of(), new TreeMap<>());
+                new ClusterKey("shop", "cache"),
+                1,
+                3,
+                1,
+                server,
+                Placement.ANYWHERE,
+                List.of(),
+                new TreeMap<>(),
+                Endpoint.PLAIN);
         boolean faulty = Syntax.fault(name, value, server).isPresent();
         boolean harmful = Harm.of(name, value, spec, 1L << 29).isPresent();
         if (faulty || harmful || inFile.chars().anyMatch(Character::isISOControl)) {

@@ -66,10 +66,5 @@ public record AccessReport(
             boolean mounted,
             Optional<Instant> expiry,
             Optional<Validity> firstToExpire,
-            boolean serverOnly) {
-        /** Creates a report that does not say how long certificates live. */
-        public Certificates(Optional<String> fault, boolean mounted, Optional<Instant> expiry) {
-            this(fault, mounted, expiry, Optional.empty(), false);
-        }
-    }
+            boolean serverOnly) {}
 }

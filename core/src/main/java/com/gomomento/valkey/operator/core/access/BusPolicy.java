@@ -33,8 +33,6 @@ public record BusPolicy(State own, Optional<String> obstacle) {
     /** True if a cluster is to have the policy once it has a password, unless there is an obstacle. */
     public static boolean isAsked(ClusterDeclaration cluster) {
         return suits(cluster)
-                && cluster.details()
-                        .managedNetworkPolicy()
-                        .orElse(cluster.requests().containsKey(MANAGED));
+                && cluster.managedNetworkPolicy().orElse(cluster.requests().containsKey(MANAGED));
     }
 }

@@ -28,15 +28,6 @@ public sealed interface Examination {
             List<Certificate> authorities,
             Optional<String> serverOnly)
             implements Examination {
-        /** Creates files whose certificate is for servers and for clients. */
-        public Sound(
-                TlsFiles files,
-                String serial,
-                List<String> names,
-                List<Certificate> chain,
-                List<Certificate> authorities) {
-            this(files, serial, names, chain, authorities, Optional.empty());
-        }
 
         /** Returns these files with only the {@link #issuers} as their CAs. */
         Sound withIssuersOnly() {

@@ -48,14 +48,14 @@ public final class TlsSecret {
             }
         }
         TlsFiles own = TlsFiles.of(secret.data(), "");
-        if (cluster.details().caSource().isEmpty()) {
+        if (cluster.caSource().isEmpty()) {
             return own.authorities().isEmpty()
                     ? faulty(
                             name + " missing required key \"" + CA
                                     + "\"; if its issuer writes none, name the root CA in spec.tls.caSecretRef or spec.tls.caConfigMapRef")
                     : judge(own, name, cluster, examine, now);
         }
-        CaSource source = cluster.details().caSource().get();
+        CaSource source = cluster.caSource().get();
         String holder = source.kind().word() + " \"" + source.name() + "\" of spec.tls."
                 + source.kind().field();
         Catalog.Secret object = catalog.secrets().get(source.catalogName());

@@ -44,11 +44,6 @@ public record BackupStatus(
         public Origin {
             ancestors = List.copyOf(ancestors);
         }
-
-        /** Creates the origin of a backup whose cluster began empty. */
-        public Origin(String clusterUid, Store store) {
-            this(clusterUid, store, List.of());
-        }
     }
 
     /** The time and the size of the backup's data. */

@@ -74,28 +74,6 @@ public sealed interface Bootstrap {
         /** The key of the password unless the spec names another. */
         public static final String PASSWORD_KEY = "password";
 
-        /** Creates a source whose Secret has the password under {@link #PASSWORD_KEY}. */
-        public Source(
-                String address,
-                boolean tls,
-                Optional<String> serverName,
-                Optional<String> caSecret,
-                Optional<String> certificateSecret,
-                Optional<String> credentialsSecret,
-                Optional<String> method,
-                int pauseSeconds) {
-            this(
-                    address,
-                    tls,
-                    serverName,
-                    caSecret,
-                    certificateSecret,
-                    credentialsSecret,
-                    method,
-                    pauseSeconds,
-                    PASSWORD_KEY);
-        }
-
         /** The status has a digest of this text. It leaves the usual key out, so that an upgrade of the operator does not restart an import. */
         @Override
         public String toString() {

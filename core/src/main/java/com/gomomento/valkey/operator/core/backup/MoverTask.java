@@ -18,10 +18,6 @@ import java.util.Optional;
  */
 public record MoverTask(String token, Job job, Optional<Servers> servers, Optional<Resources> serverSize) {
 
-    /** Creates a task without the size of the servers. */
-    public MoverTask(String token, Job job, Optional<Servers> servers) {
-        this(token, job, servers, Optional.empty());
-    }
     /** The kind of work. */
     public sealed interface Job {
         /** Returns the user with which such a mover logs in, and after which its pod is named. */

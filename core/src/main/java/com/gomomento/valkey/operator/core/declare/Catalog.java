@@ -1,9 +1,13 @@
 package com.gomomento.valkey.operator.core.declare;
 
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.ServerModule;
+import com.gomomento.valkey.operator.core.model.Sidecar;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,12 +23,14 @@ import java.util.TreeMap;
  * @param secrets those of {@link References#secrets} that exist in the namespace of one cluster
  * @param tenant what else is known about that cluster and its namespace
  */
+@RecordBuilder
 public record Catalog(
         SortedMap<String, Entry<Config>> configs,
         SortedMap<String, Entry<Image>> images,
         SortedMap<String, Entry<AccessRole>> roles,
         SortedMap<String, Secret> secrets,
-        Tenant tenant) {
+        Tenant tenant)
+        implements CatalogBuilder.With {
 
     /** Copies the maps. */
     public Catalog {
@@ -60,16 +66,6 @@ public record Catalog(
         SortedMap<String, Entry<T>> entries = new TreeMap<>();
         values.forEach((name, value) -> entries.put(name, new Usable<>(value)));
         return entries;
-    }
-
-    /** Returns a copy with these Secrets. */
-    public Catalog withSecrets(SortedMap<String, Secret> others) {
-        return new Catalog(configs, images, roles, others, tenant);
-    }
-
-    /** Returns a copy with this knowledge about the cluster and its namespace. */
-    public Catalog withTenant(Tenant other) {
-        return new Catalog(configs, images, roles, secrets, other);
     }
 
     /**
@@ -115,8 +111,15 @@ public record Catalog(
      * @param acl users of every cluster with this configuration; if absent, the users of the base apply
      * @param exporter if absent, that of the base applies
      * @param restrictions who may use it; those of all bases apply, too
-     * @param details further fields
+     * @param rollout {@code spec.rollout}
+     * @param generation {@code metadata.generation}; 0 if it is not known
+     * @param sidecars {@code spec.sidecars}. If it is absent, the sidecars of the base apply.
+     * @param cpuLimit {@code spec.resources.cpuLimit}. If it is absent, that of the base applies.
+     * @param overrides {@code spec.overrides}. If it is absent, that of the base applies.
+     * @param defaultSince when the ValkeyConfig was created, if it has the annotation {@link DefaultConfig#MARK}
+     * @param authentication {@code spec.authentication}. If it is absent, that of the base applies.
      */
+    @RecordBuilder
     public record Config(
             Optional<String> baseRef,
             Optional<String> imageRef,
@@ -126,68 +129,45 @@ public record Catalog(
             Optional<List<UserDeclaration>> acl,
             Optional<Exporter> exporter,
             Restrictions restrictions,
-            ConfigDetails details) {
+            RolloutLimits rollout,
+            long generation,
+            Optional<List<Sidecar>> sidecars,
+            Optional<CpuLimit> cpuLimit,
+            Optional<AllowedOverrides> overrides,
+            Optional<Instant> defaultSince,
+            Optional<Authentication> authentication)
+            implements CatalogConfigBuilder.With {
 
-        /** Copies directives and users. */
+        /** Copies the collections. */
         public Config {
             directives = Check.sortedCopy(directives);
             acl = acl.map(List::copyOf);
+            sidecars = sidecars.map(List::copyOf);
         }
 
-        /** Creates a configuration without further fields. */
-        public Config(
-                Optional<String> baseRef,
-                Optional<String> imageRef,
-                Optional<String> cpu,
-                Optional<String> memory,
-                SortedMap<String, String> directives,
-                Optional<List<UserDeclaration>> acl,
-                Optional<Exporter> exporter,
-                Restrictions restrictions) {
-            this(baseRef, imageRef, cpu, memory, directives, acl, exporter, restrictions, ConfigDetails.NONE);
-        }
-
-        /** Returns a copy with other further fields. */
-        public Config withDetails(ConfigDetails other) {
-            return new Config(baseRef, imageRef, cpu, memory, directives, acl, exporter, restrictions, other);
-        }
-
-        /** Creates a configuration without restrictions of its own. */
-        public Config(
-                Optional<String> baseRef,
-                Optional<String> imageRef,
-                Optional<String> cpu,
-                Optional<String> memory,
-                SortedMap<String, String> directives,
-                Optional<List<UserDeclaration>> acl,
-                Optional<Exporter> exporter) {
-            this(baseRef, imageRef, cpu, memory, directives, acl, exporter, Restrictions.NONE);
-        }
-
-        /** Returns a copy with these restrictions. */
-        public Config withRestrictions(Restrictions other) {
-            return new Config(baseRef, imageRef, cpu, memory, directives, acl, exporter, other, details);
-        }
-
-        /** Creates a configuration that inherits the exporter of its base. */
-        public Config(
-                Optional<String> baseRef,
-                Optional<String> imageRef,
-                Optional<String> cpu,
-                Optional<String> memory,
-                SortedMap<String, String> directives,
-                Optional<List<UserDeclaration>> acl) {
-            this(baseRef, imageRef, cpu, memory, directives, acl, Optional.empty());
-        }
-
-        /** Creates a configuration that inherits the users of its base. */
+        /** Creates a configuration that inherits all other fields from its base. */
         public Config(
                 Optional<String> baseRef,
                 Optional<String> imageRef,
                 Optional<String> cpu,
                 Optional<String> memory,
                 SortedMap<String, String> directives) {
-            this(baseRef, imageRef, cpu, memory, directives, Optional.empty());
+            this(
+                    baseRef,
+                    imageRef,
+                    cpu,
+                    memory,
+                    directives,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Restrictions.NONE,
+                    RolloutLimits.NONE,
+                    0,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
         }
     }
 

@@ -1,18 +1,27 @@
 package com.gomomento.valkey.operator.core.declare;
 
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.backup.MoverResources;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Endpoint;
+import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
+import com.gomomento.valkey.operator.core.objects.Conventions;
+import com.gomomento.valkey.operator.core.volume.Storage;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,8 +53,23 @@ import java.util.TreeMap;
  * @param dnsDomain the DNS domain of Kubernetes, such as {@code cluster.local}
  * @param requests its annotations with the operator's prefix
  * @param podOptions further fields of its pods
- * @param details further fields
+ * @param reach {@code spec.mode}, {@code spec.service} and {@code spec.external}
+ * @param backup {@code spec.backup}
+ * @param bootstrap {@code spec.bootstrap}
+ * @param storage {@code spec.storage}
+ * @param caSource {@code spec.tls.caSecretRef} or {@code spec.tls.caConfigMapRef}
+ * @param conventions {@code spec.commonLabels}, {@code spec.commonAnnotations} and {@code spec.serviceAccountName}
+ * @param moverResources {@code spec.mover.resources}
+ * @param moverAnnotations {@code spec.mover.podAnnotations}
+ * @param overrides {@code spec.resources} and {@code spec.valkey}
+ * @param password {@code spec.password} as it is written. {@link Password#of} also knows the password that a cluster has without it.
+ * @param podIds {@code spec.securityContext}
+ * @param managedBudget false if {@code spec.disruptionBudget} is {@code None}
+ * @param failover {@code spec.failover} as it is written
+ * @param authentication {@code spec.authentication}
+ * @param managedNetworkPolicy true if {@code spec.networkPolicy} is {@code Managed}, and false if it is {@code None}
  */
+@RecordBuilder
 public record ClusterDeclaration(
         ClusterKey key,
         String uid,
@@ -68,7 +92,22 @@ public record ClusterDeclaration(
         String dnsDomain,
         SortedMap<String, String> requests,
         PodOptions podOptions,
-        DeclarationDetails details) {
+        Reach reach,
+        Optional<BackupSpec> backup,
+        Optional<Bootstrap> bootstrap,
+        Optional<Storage> storage,
+        Optional<CaSource> caSource,
+        Conventions conventions,
+        MoverResources moverResources,
+        SortedMap<String, String> moverAnnotations,
+        Overrides overrides,
+        Optional<Password> password,
+        Optional<PodIds> podIds,
+        boolean managedBudget,
+        FailoverPolicy failover,
+        Optional<Authentication> authentication,
+        Optional<Boolean> managedNetworkPolicy)
+        implements ClusterDeclarationBuilder.With {
 
     /** Each new value of this annotation asks for new passwords of the internal users. */
     public static final String ROTATE = SpecResolver.RESERVED_PREFIX + "rotate-credentials";
@@ -85,155 +124,7 @@ public record ClusterDeclaration(
         nodeSelector = Check.sortedCopy(nodeSelector);
         tolerations = List.copyOf(tolerations);
         podAnnotations = Check.sortedCopy(podAnnotations);
-    }
-
-    /**
-     * Creates the declaration of a sharded cluster that only pods reach.
-     *
-     * @deprecated use {@link #builder}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // Callers are to use the builder, not the longer constructor.
-    public ClusterDeclaration(
-            ClusterKey key,
-            String uid,
-            long generation,
-            boolean deleting,
-            Optional<Instant> formedAt,
-            String configRef,
-            int shards,
-            int replicasPerShard,
-            List<UserDeclaration> acl,
-            Optional<String> tlsSecret,
-            List<String> zones,
-            Optional<ZoneSpread> zoneSpread,
-            SortedMap<String, String> nodeSelector,
-            List<Toleration> tolerations,
-            SortedMap<String, String> podAnnotations,
-            boolean paused,
-            Tls tls,
-            String rotation,
-            String dnsDomain,
-            SortedMap<String, String> requests,
-            PodOptions podOptions) {
-        this(
-                key,
-                uid,
-                generation,
-                deleting,
-                formedAt,
-                configRef,
-                shards,
-                replicasPerShard,
-                acl,
-                tlsSecret,
-                zones,
-                zoneSpread,
-                nodeSelector,
-                tolerations,
-                podAnnotations,
-                paused,
-                tls,
-                rotation,
-                dnsDomain,
-                requests,
-                podOptions,
-                DeclarationDetails.NONE);
-    }
-
-    /**
-     * Creates a declaration without further annotations and fields for pods.
-     *
-     * @deprecated use {@link #builder}
-     */
-    @Deprecated
-    public ClusterDeclaration(
-            ClusterKey key,
-            String uid,
-            long generation,
-            boolean deleting,
-            Optional<Instant> formedAt,
-            String configRef,
-            int shards,
-            int replicasPerShard,
-            List<UserDeclaration> acl,
-            Optional<String> tlsSecret,
-            List<String> zones,
-            Optional<ZoneSpread> zoneSpread,
-            SortedMap<String, String> nodeSelector,
-            List<Toleration> tolerations,
-            SortedMap<String, String> podAnnotations,
-            boolean paused,
-            Tls tls,
-            String rotation,
-            String dnsDomain) {
-        this(
-                key,
-                uid,
-                generation,
-                deleting,
-                formedAt,
-                configRef,
-                shards,
-                replicasPerShard,
-                acl,
-                tlsSecret,
-                zones,
-                zoneSpread,
-                nodeSelector,
-                tolerations,
-                podAnnotations,
-                paused,
-                tls,
-                rotation,
-                dnsDomain,
-                new TreeMap<>(),
-                PodOptions.NONE);
-    }
-
-    /**
-     * Creates a declaration in the usual DNS domain that asks for neither client certificates nor new passwords.
-     *
-     * @deprecated use {@link #builder}
-     */
-    @Deprecated
-    public ClusterDeclaration(
-            ClusterKey key,
-            String uid,
-            long generation,
-            boolean deleting,
-            Optional<Instant> formedAt,
-            String configRef,
-            int shards,
-            int replicasPerShard,
-            List<UserDeclaration> acl,
-            Optional<String> tlsSecret,
-            List<String> zones,
-            Optional<ZoneSpread> zoneSpread,
-            SortedMap<String, String> nodeSelector,
-            List<Toleration> tolerations,
-            SortedMap<String, String> podAnnotations,
-            boolean paused) {
-        this(
-                key,
-                uid,
-                generation,
-                deleting,
-                formedAt,
-                configRef,
-                shards,
-                replicasPerShard,
-                acl,
-                tlsSecret,
-                zones,
-                zoneSpread,
-                nodeSelector,
-                tolerations,
-                podAnnotations,
-                paused,
-                Tls.DEFAULT,
-                "",
-                Endpoint.PLAIN.dnsDomain());
+        moverAnnotations = Check.sortedCopy(moverAnnotations);
     }
 
     /** Creates a declaration of generation 1 with this configuration and size, and defaults for everything else. */
@@ -245,44 +136,52 @@ public record ClusterDeclaration(
     /** Returns a builder that begins with what {@link #of} returns. */
     public static ClusterDeclarationBuilder builder(
             ClusterKey key, String uid, String configRef, int shards, int replicasPerShard) {
-        return new ClusterDeclarationBuilder(key, uid, configRef, shards, replicasPerShard);
-    }
-
-    /** Returns a builder that begins with this declaration. */
-    public ClusterDeclarationBuilder toBuilder() {
-        return new ClusterDeclarationBuilder(this);
+        return ClusterDeclarationBuilder.builder()
+                .key(key)
+                .uid(uid)
+                .generation(1)
+                .configRef(configRef)
+                .shards(shards)
+                .replicasPerShard(replicasPerShard)
+                .acl(List.of())
+                .zones(List.of())
+                .nodeSelector(Collections.emptySortedMap())
+                .tolerations(List.of())
+                .podAnnotations(Collections.emptySortedMap())
+                .tls(Tls.DEFAULT)
+                .rotation("")
+                .dnsDomain(Endpoint.PLAIN.dnsDomain())
+                .requests(Collections.emptySortedMap())
+                .podOptions(PodOptions.NONE)
+                .reach(Reach.DEFAULT)
+                .conventions(Conventions.NONE)
+                .moverResources(MoverResources.NONE)
+                .moverAnnotations(Collections.emptySortedMap())
+                .overrides(Overrides.NONE)
+                .managedBudget(true)
+                .failover(FailoverPolicy.DEFAULT);
     }
 
     /** Returns a copy with this {@code status.formedAt}. */
     public ClusterDeclaration withFormedAt(Instant at) {
-        return toBuilder().formedAt(Optional.of(at)).build();
+        return withFormedAt(Optional.of(at));
     }
 
     /** Returns a copy with this value of the annotation {@code rotate-credentials}, and this DNS domain. */
     public ClusterDeclaration withSurroundings(String otherRotation, String otherDomain) {
-        return toBuilder().rotation(otherRotation).dnsDomain(otherDomain).build();
+        return with().rotation(otherRotation).dnsDomain(otherDomain).build();
     }
 
     /** Returns a copy with those of these annotations that have the operator's prefix. */
-    public ClusterDeclaration withRequests(Map<String, String> annotations) {
+    public ClusterDeclaration withRequestsAmong(Map<String, String> annotations) {
         SortedMap<String, String> ours = new TreeMap<>(annotations);
         ours.keySet().removeIf(name -> !name.startsWith(SpecResolver.RESERVED_PREFIX));
-        return toBuilder().requests(ours).build();
+        return withRequests(ours);
     }
 
-    /** Returns a copy with this mode and these Services. */
-    public ClusterDeclaration withReach(Reach reach) {
-        return withDetails(details.withReach(reach));
-    }
-
-    /** Returns a copy with other further fields. */
-    public ClusterDeclaration withDetails(DeclarationDetails other) {
-        return toBuilder().details(other).build();
-    }
-
-    /** Returns the mode, and the Services that clients use. */
-    public Reach reach() {
-        return details.reach();
+    /** Returns {@code spec.failover} with the default that {@code spec.storage} implies. The operator acts on this policy. */
+    public FailoverPolicy effectiveFailover() {
+        return storage.isPresent() ? failover.forVolumes() : failover;
     }
 
     /** Returns how clients reach the cluster, given this fingerprint of its TLS Secret. */

@@ -117,13 +117,13 @@ record ConfigChain(
                 nearest(chain, Catalog.Config::imageRef),
                 nearest(chain, Catalog.Config::cpu),
                 nearest(chain, Catalog.Config::memory),
-                nearest(chain, config -> config.details().cpuLimit()).map(Sourced::value),
+                nearest(chain, config -> config.cpuLimit()).map(Sourced::value),
                 directives,
                 nearest(chain, Catalog.Config::acl),
                 nearest(chain, Catalog.Config::exporter),
-                nearest(chain, config -> config.details().sidecars()),
-                nearest(chain, config -> config.details().overrides()),
-                nearest(chain, config -> config.details().authentication()).map(Sourced::value));
+                nearest(chain, config -> config.sidecars()),
+                nearest(chain, config -> config.overrides()),
+                nearest(chain, config -> config.authentication()).map(Sourced::value));
     }
 
     /**

@@ -44,7 +44,7 @@ public final class DefaultConfig {
         SortedMap<Instant, String> defaults = new TreeMap<>();
         for (String name : catalog.configs().keySet()) {
             References.config(catalog, name)
-                    .flatMap(config -> config.details().defaultSince())
+                    .flatMap(config -> config.defaultSince())
                     .ifPresent(created -> defaults.putIfAbsent(created, name));
         }
         return Optional.ofNullable(defaults.lastEntry()).map(Map.Entry::getValue);

@@ -32,8 +32,7 @@ public record Password(Optional<UserDeclaration.SecretKey> secretRef, long grace
 
     /** Returns the password of a cluster's user {@code default}: that of {@code spec.password}, or the one that is {@link #IMPLIED}. */
     public static Optional<Password> of(ClusterDeclaration cluster, Catalog catalog) {
-        return cluster.details()
-                .password()
+        return cluster.password()
                 .or(() -> cluster.requests().containsKey(IMPLIED) && !isRuledOut(cluster, catalog)
                         ? Optional.of(GENERATED)
                         : Optional.empty());
@@ -41,7 +40,7 @@ public record Password(Optional<UserDeclaration.SecretKey> secretRef, long grace
 
     /** True if a cluster or its ValkeyConfig says in another way how the user {@code default} logs in. */
     public static boolean isRuledOut(ClusterDeclaration cluster, Catalog catalog) {
-        return cluster.details().authentication().equals(Optional.of(Authentication.NONE))
+        return cluster.authentication().equals(Optional.of(Authentication.NONE))
                 || DeclaredUsers.listed(cluster, catalog).stream()
                         .anyMatch(user -> user.username().equals(USER));
     }

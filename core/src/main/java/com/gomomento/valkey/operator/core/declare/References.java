@@ -133,8 +133,7 @@ public final class References {
     /** Returns the object that has the CAs of a cluster with TLS. Unless the cluster names another, that is its TLS Secret. */
     public static Optional<CaSource> authorities(ClusterDeclaration cluster) {
         return cluster.tlsSecret()
-                .map(secret ->
-                        cluster.details().caSource().orElse(new CaSource(CaSource.Kind.SECRET, secret, "ca.crt")))
+                .map(secret -> cluster.caSource().orElse(new CaSource(CaSource.Kind.SECRET, secret, "ca.crt")))
                 .filter(source -> canExist(source.name()));
     }
 

@@ -30,7 +30,7 @@ public record RolloutLimits(Optional<String> maxClusters, Optional<Integer> maxF
     public static RolloutLimits of(ClusterDeclaration cluster, Catalog catalog) {
         return References.configs(cluster, catalog).stream()
                 .flatMap(name -> References.config(catalog, name).stream())
-                .map(config -> config.details().rollout())
+                .map(config -> config.rollout())
                 .reduce(
                         NONE,
                         (own, base) -> new RolloutLimits(

@@ -53,33 +53,6 @@ public record SharedConfig(
         sidecars = List.copyOf(sidecars);
     }
 
-    /** Creates a configuration whose CPU is a request and a limit. */
-    public SharedConfig(
-            String name,
-            String imageRef,
-            Catalog.Image image,
-            Optional<String> cpu,
-            Optional<String> memory,
-            SortedMap<String, String> directives,
-            Optional<Exporter> exporter,
-            SortedMap<String, String> sources,
-            List<Sidecar> sidecars) {
-        this(name, imageRef, image, cpu, memory, directives, exporter, sources, sidecars, Optional.empty());
-    }
-
-    /** Creates a configuration without sidecars. */
-    public SharedConfig(
-            String name,
-            String imageRef,
-            Catalog.Image image,
-            Optional<String> cpu,
-            Optional<String> memory,
-            SortedMap<String, String> directives,
-            Optional<Exporter> exporter,
-            SortedMap<String, String> sources) {
-        this(name, imageRef, image, cpu, memory, directives, exporter, sources, List.of());
-    }
-
     /** Returns what the catalog says now; empty if an object is missing or can't be read, or if all that is too long to keep. */
     public static Optional<SharedConfig> of(String name, Catalog catalog) {
         return of(name, catalog, (chain, image) -> sources(chain, image, catalog));
@@ -144,8 +117,8 @@ public record SharedConfig(
                         config.memory(),
                         config.directives(),
                         config.exporter())
-                + config.details().sidecars().map(List::toString).orElse("")
-                + config.details().cpuLimit().map(CpuLimit::word).orElse("");
+                + config.sidecars().map(List::toString).orElse("")
+                + config.cpuLimit().map(CpuLimit::word).orElse("");
     }
 
     /** Returns the {@link #sources} that were edited since {@code earlier}. An object that is new among them came by the edit of another. */
@@ -167,18 +140,15 @@ public record SharedConfig(
             Optional<SharedConfig> own = each.equals(name) ? Optional.of(this) : Optional.empty();
             configs.put(
                     each,
-                    new Catalog.Usable<>(new Catalog.Config(
-                            config.baseRef(),
-                            own.map(SharedConfig::imageRef),
-                            own.flatMap(SharedConfig::cpu),
-                            own.flatMap(SharedConfig::memory),
-                            own.map(SharedConfig::directives).orElseGet(TreeMap::new),
-                            config.acl(),
-                            own.flatMap(SharedConfig::exporter),
-                            config.restrictions(),
-                            config.details()
-                                    .withSidecars(own.map(SharedConfig::sidecars))
-                                    .withCpuLimit(own.flatMap(SharedConfig::cpuLimit)))));
+                    new Catalog.Usable<>(config.with()
+                            .imageRef(own.map(SharedConfig::imageRef))
+                            .cpu(own.flatMap(SharedConfig::cpu))
+                            .memory(own.flatMap(SharedConfig::memory))
+                            .directives(own.map(SharedConfig::directives).orElseGet(TreeMap::new))
+                            .exporter(own.flatMap(SharedConfig::exporter))
+                            .sidecars(own.map(SharedConfig::sidecars))
+                            .cpuLimit(own.flatMap(SharedConfig::cpuLimit))
+                            .build()));
         }
         SortedMap<String, Catalog.Entry<Catalog.Image>> images = new TreeMap<>();
         images.put(imageRef, new Catalog.Usable<>(image));

@@ -95,7 +95,7 @@ public final class SpecResolver {
         }
         checkCluster();
         Optional<ConfigChain> chain = ConfigChain.follow(declaration.configRef(), catalog, problems)
-                .map(shared -> shared.with(declaration.details().overrides(), this::reachesServers, problems));
+                .map(shared -> shared.with(declaration.overrides(), this::reachesServers, problems));
         Optional<ServerSpec> server = chain.flatMap(this::server);
         if (declaration.tls().certificateUsers()
                 && server.isPresent()
@@ -154,7 +154,6 @@ public final class SpecResolver {
                             .hex());
         }
         declaration
-                .details()
                 .podIds()
                 .ifPresent(ids -> annotations.merge(
                         OPTIONS,
@@ -176,8 +175,8 @@ public final class SpecResolver {
         if (declaration.replicasPerShard() < 0) {
             problems.add("spec.replicasPerShard is " + declaration.replicasPerShard() + ", allowed is 0 or more");
         }
-        declaration.details().conventions().faults().forEach(problems::add);
-        declaration.details().podIds().ifPresent(ids -> ids.byField().forEach(this::checkId));
+        declaration.conventions().faults().forEach(problems::add);
+        declaration.podIds().ifPresent(ids -> ids.byField().forEach(this::checkId));
         long annotated = declaration.podAnnotations().entrySet().stream()
                 .mapToLong(entry ->
                         (long) entry.getKey().length() + entry.getValue().length())
@@ -367,7 +366,7 @@ public final class SpecResolver {
     /** A ValkeyConfig may be shared by clusters with and without volumes, so what {@code spec.storage} decides is not refused. */
     private boolean isIgnored(String directive) {
         return OwnedDirectives.IGNORED.contains(directive)
-                || (declaration.details().storage().isPresent() && VolumeDirectives.owns(directive));
+                || (declaration.storage().isPresent() && VolumeDirectives.owns(directive));
     }
 
     private void checkMaxmemory(ConfigChain chain, Resources resources) {

@@ -75,28 +75,17 @@ public record StoredSpec(
     }
 
     private static ClusterDeclaration merged(ClusterDeclaration spec, ClusterDeclaration rest, long generation) {
-        return new ClusterDeclaration(
-                rest.key(),
-                rest.uid(),
-                generation,
-                rest.deleting(),
-                rest.formedAt(),
-                spec.configRef(),
-                spec.shards(),
-                spec.replicasPerShard(),
-                List.of(),
-                spec.tlsSecret(),
-                spec.zones(),
-                spec.zoneSpread(),
-                spec.nodeSelector(),
-                spec.tolerations(),
-                spec.podAnnotations(),
-                rest.paused(),
-                spec.tls(),
-                rest.rotation(),
-                rest.dnsDomain(),
-                rest.requests(),
-                spec.podOptions(),
-                spec.details());
+        return spec.with()
+                .key(rest.key())
+                .uid(rest.uid())
+                .generation(generation)
+                .deleting(rest.deleting())
+                .formedAt(rest.formedAt())
+                .acl(List.of())
+                .paused(rest.paused())
+                .rotation(rest.rotation())
+                .dnsDomain(rest.dnsDomain())
+                .requests(rest.requests())
+                .build();
     }
 }

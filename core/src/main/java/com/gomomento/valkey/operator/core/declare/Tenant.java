@@ -1,34 +1,27 @@
 package com.gomomento.valkey.operator.core.declare;
 
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
-/** What an adapter knows about one cluster and its namespace, for the rules of administrators and the operator's budgets. */
-public final class Tenant {
+/**
+ * What an adapter knows about one cluster and its namespace, for the rules of administrators and the operator's budgets.
+ *
+ * @param namespaceLabels the labels of the cluster's Namespace
+ * @param autoscalingMaxShards {@code spec.autoscaling.maxShards}
+ * @param unreadSecrets for each Secret that the catalog lacks although it may exist, a sentence that says why
+ * @param unreadUsers why the declaration lacks the users of {@code spec.acl}
+ * @param awaited the shared configuration that the cluster waits for
+ */
+public record Tenant(
+        Optional<Map<String, String>> namespaceLabels,
+        Optional<Integer> autoscalingMaxShards,
+        Map<String, String> unreadSecrets,
+        Optional<String> unreadUsers,
+        Optional<SharedConfig> awaited) {
 
     /** Nothing is known. A ValkeyConfig that selects namespaces by other labels than their name then refuses the cluster. */
     public static final Tenant UNKNOWN =
             new Tenant(Optional.empty(), Optional.empty(), Map.of(), Optional.empty(), Optional.empty());
-
-    private final Optional<Map<String, String>> namespaceLabels;
-    private final Optional<Integer> autoscalingMaxShards;
-    private final Map<String, String> unreadSecrets;
-    private final Optional<String> unreadUsers;
-    private final Optional<SharedConfig> awaited;
-
-    private Tenant(
-            Optional<Map<String, String>> namespaceLabels,
-            Optional<Integer> autoscalingMaxShards,
-            Map<String, String> unreadSecrets,
-            Optional<String> unreadUsers,
-            Optional<SharedConfig> awaited) {
-        this.awaited = awaited;
-        this.namespaceLabels = namespaceLabels;
-        this.autoscalingMaxShards = autoscalingMaxShards;
-        this.unreadSecrets = unreadSecrets;
-        this.unreadUsers = unreadUsers;
-    }
 
     /** Returns a copy with the labels of the cluster's Namespace. */
     public Tenant withNamespaceLabels(Map<String, String> labels) {
@@ -55,41 +48,9 @@ public final class Tenant {
         return new Tenant(namespaceLabels, autoscalingMaxShards, unreadSecrets, unreadUsers, Optional.of(config));
     }
 
-    /** Returns the shared configuration that the cluster waits for. */
-    public Optional<SharedConfig> awaited() {
-        return awaited;
-    }
-
     /** Returns why the catalog lacks this Secret; empty if the catalog has it, or if there is no such Secret. */
     public Optional<String> unreadSecret(String name) {
         return Optional.ofNullable(unreadSecrets.get(name));
-    }
-
-    Optional<Map<String, String>> namespaceLabels() {
-        return namespaceLabels;
-    }
-
-    Optional<Integer> autoscalingMaxShards() {
-        return autoscalingMaxShards;
-    }
-
-    Optional<String> unreadUsers() {
-        return unreadUsers;
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Tenant that
-                && namespaceLabels.equals(that.namespaceLabels)
-                && autoscalingMaxShards.equals(that.autoscalingMaxShards)
-                && unreadSecrets.equals(that.unreadSecrets)
-                && unreadUsers.equals(that.unreadUsers)
-                && awaited.equals(that.awaited);
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(namespaceLabels, autoscalingMaxShards, unreadSecrets, unreadUsers, awaited);
     }
 
     @Override

@@ -11,10 +11,4 @@ import com.gomomento.valkey.operator.core.observe.Work;
  * @param memoryPercent of its primary; 0 or more
  * @param work of all its nodes together, per second
  */
-public record ShardLoad(ShardId shard, double cpuPercent, double memoryPercent, Work work) {
-
-    /** Creates the load of a shard whose commands are not known. */
-    public ShardLoad(ShardId shard, double cpuPercent, double memoryPercent) {
-        this(shard, cpuPercent, memoryPercent, Work.NONE);
-    }
-}
+public record ShardLoad(ShardId shard, double cpuPercent, double memoryPercent, Work work) {}

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.model;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -16,6 +17,7 @@ import java.util.SortedMap;
  * @param podAnnotations annotations that every pod gets unchanged
  * @param endpoint how clients reach it
  */
+@RecordBuilder
 public record ClusterSpec(
         ClusterKey key,
         long generation,
@@ -25,7 +27,8 @@ public record ClusterSpec(
         Placement placement,
         List<AclUser> acl,
         SortedMap<String, String> podAnnotations,
-        Endpoint endpoint) {
+        Endpoint endpoint)
+        implements ClusterSpecBuilder.With {
 
     /** Checks the ranges and copies the collections. */
     public ClusterSpec {
@@ -33,19 +36,6 @@ public record ClusterSpec(
         Check.atLeast("replicasPerShard", 0, replicasPerShard);
         acl = List.copyOf(acl);
         podAnnotations = Check.sortedCopy(podAnnotations);
-    }
-
-    /** Creates the spec of a cluster without TLS. */
-    public ClusterSpec(
-            ClusterKey key,
-            long generation,
-            int shards,
-            int replicasPerShard,
-            ServerSpec server,
-            Placement placement,
-            List<AclUser> acl,
-            SortedMap<String, String> podAnnotations) {
-        this(key, generation, shards, replicasPerShard, server, placement, acl, podAnnotations, Endpoint.PLAIN);
     }
 
     /** Returns a copy whose pods have no sidecars. The exporter stays. */
@@ -58,17 +48,6 @@ public record ClusterSpec(
         return withServer(new ServerSpec(server.image(), server.version(), server.resources(), directives)
                 .withExporter(server.exporter())
                 .withSidecars(server.sidecars()));
-    }
-
-    /** Returns a copy with another server. */
-    public ClusterSpec withServer(ServerSpec other) {
-        return new ClusterSpec(
-                key, generation, shards, replicasPerShard, other, placement, acl, podAnnotations, endpoint);
-    }
-
-    /** Returns a copy with another placement. */
-    public ClusterSpec withPlacement(Placement other) {
-        return new ClusterSpec(key, generation, shards, replicasPerShard, server, other, acl, podAnnotations, endpoint);
     }
 
     /** Returns the number of members per shard: the primary and its replicas. */

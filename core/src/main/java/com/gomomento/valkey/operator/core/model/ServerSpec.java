@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.model;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -15,6 +16,7 @@ import java.util.SortedMap;
  * @param exporter runs beside each server
  * @param sidecars further containers beside each server, in the order in which they start
  */
+@RecordBuilder
 public record ServerSpec(
         String image,
         ServerVersion version,
@@ -22,7 +24,8 @@ public record ServerSpec(
         SortedMap<String, String> directives,
         List<String> ignored,
         Optional<Exporter> exporter,
-        List<Sidecar> sidecars) {
+        List<Sidecar> sidecars)
+        implements ServerSpecBuilder.With {
 
     /** Copies the directives and the sidecars. */
     public ServerSpec {
@@ -55,15 +58,5 @@ public record ServerSpec(
     /** Creates a server of which no directive is ignored. */
     public ServerSpec(String image, ServerVersion version, Resources resources, SortedMap<String, String> directives) {
         this(image, version, resources, directives, List.of());
-    }
-
-    /** Returns a copy with another exporter. */
-    public ServerSpec withExporter(Optional<Exporter> other) {
-        return new ServerSpec(image, version, resources, directives, ignored, other, sidecars);
-    }
-
-    /** Returns a copy with other sidecars. */
-    public ServerSpec withSidecars(List<Sidecar> others) {
-        return new ServerSpec(image, version, resources, directives, ignored, exporter, others);
     }
 }

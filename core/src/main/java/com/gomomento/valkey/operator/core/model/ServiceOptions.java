@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.model;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -15,13 +16,15 @@ import java.util.TreeMap;
  * @param localTraffic true for {@code externalTrafficPolicy: Local}
  * @param nodePort the node port of the first port. Each further port has the next number. Empty leaves them to Kubernetes.
  */
+@RecordBuilder
 public record ServiceOptions(
         Type type,
         SortedMap<String, String> annotations,
         List<String> sourceRanges,
         Optional<String> loadBalancerClass,
         boolean localTraffic,
-        Optional<Integer> nodePort) {
+        Optional<Integer> nodePort)
+        implements ServiceOptionsBuilder.With {
     /** A Service that only pods reach. */
     public static final ServiceOptions INSIDE = new ServiceOptions(Type.CLUSTER_IP, new TreeMap<>(), List.of());
 
@@ -34,16 +37,6 @@ public record ServiceOptions(
     /** Creates options that leave the class, the traffic policy and the node ports to Kubernetes. */
     public ServiceOptions(Type type, SortedMap<String, String> annotations, List<String> sourceRanges) {
         this(type, annotations, sourceRanges, Optional.empty(), false, Optional.empty());
-    }
-
-    /** Returns a copy with another {@link #loadBalancerClass}. */
-    public ServiceOptions withLoadBalancerClass(Optional<String> other) {
-        return new ServiceOptions(type, annotations, sourceRanges, other, localTraffic, nodePort);
-    }
-
-    /** Returns a copy with another {@link #nodePort}. */
-    public ServiceOptions withNodePort(Optional<Integer> other) {
-        return new ServiceOptions(type, annotations, sourceRanges, loadBalancerClass, localTraffic, other);
     }
 
     /** The types of a Service, as Kubernetes has them. */

@@ -113,8 +113,7 @@ public record ClusterNote(
     }
 
     private static String source(ClusterDeclaration cluster) {
-        return cluster.details()
-                .bootstrap()
+        return cluster.bootstrap()
                 .map(asked -> switch (asked) {
                     case Bootstrap.FromBackup backup -> backup.name();
                     case Bootstrap.FromStore stored -> stored.store().location(stored.name());

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.objects.ObjectView;
 import com.gomomento.valkey.operator.core.volume.VolumeView;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -28,6 +29,7 @@ import java.util.SortedMap;
  * @param surroundings objects that the cluster depends on but does not own
  * @param details further objects
  */
+@RecordBuilder
 public record KubernetesView(
         SortedMap<NodeName, NodeRecord> records,
         SortedMap<NodeName, PodView> pods,
@@ -40,7 +42,8 @@ public record KubernetesView(
         Optional<Rotation> rotation,
         Optional<MountedCertificates> certificates,
         Surroundings surroundings,
-        ViewDetails details) {
+        ViewDetails details)
+        implements KubernetesViewBuilder.With {
 
     /** Copies the maps. */
     public KubernetesView {
@@ -125,49 +128,34 @@ public record KubernetesView(
                 Optional.empty());
     }
 
-    /** Returns a copy with other pods. */
-    public KubernetesView withPods(SortedMap<NodeName, PodView> other) {
-        return with(other, surroundings, details);
-    }
-
-    /** Returns a copy with other surroundings. */
-    public KubernetesView withSurroundings(Surroundings other) {
-        return with(pods, other, details);
-    }
-
     /** Returns a copy with these objects for clients. */
     public KubernetesView withClientObjects(ClientObjects objects) {
-        return with(pods, surroundings, details.withClientObjects(Optional.of(objects)));
+        return withDetails(details.withClientObjects(Optional.of(objects)));
     }
 
     /** Returns a copy with these ValkeyBackups and movers. */
     public KubernetesView withBackups(BackupView backups) {
-        return with(pods, surroundings, details.withBackups(Optional.of(backups)));
+        return withDetails(details.withBackups(Optional.of(backups)));
     }
 
     /** Returns a copy with these volumes. */
     public KubernetesView withVolumes(VolumeView volumes) {
-        return with(pods, surroundings, details.withVolumes(Optional.of(volumes)));
+        return withDetails(details.withVolumes(Optional.of(volumes)));
     }
 
     /** Returns a copy with another {@link ViewDetails#readerImage}. */
     public KubernetesView withReaderImage(Optional<String> image) {
-        return with(pods, surroundings, details.withReaderImage(image));
+        return withDetails(details.withReaderImage(image));
     }
 
     /** Returns a copy with this {@link ViewDetails#onlyOperator}. */
     public KubernetesView withOnlyOperator(boolean only) {
-        return with(pods, surroundings, details.withOnlyOperator(only));
+        return withDetails(details.withOnlyOperator(only));
     }
 
     /** Returns a copy with these labels of objects, and these leftovers. */
     public KubernetesView withObjects(ObjectView objects) {
-        return with(pods, surroundings, details.withObjects(Optional.of(objects)));
-    }
-
-    /** Returns a copy with other further objects. */
-    public KubernetesView withDetails(ViewDetails other) {
-        return with(pods, surroundings, other);
+        return withDetails(details.withObjects(Optional.of(objects)));
     }
 
     /** Returns the cluster's volumes; none if the adapter can't list them. */
@@ -183,22 +171,6 @@ public record KubernetesView(
     /** Returns the objects by which clients find the cluster; none if the adapter can't write them. */
     public ClientObjects clientObjects() {
         return details.clientObjects().orElse(ClientObjects.NONE);
-    }
-
-    private KubernetesView with(SortedMap<NodeName, PodView> otherPods, Surroundings around, ViewDetails further) {
-        return new KubernetesView(
-                records,
-                otherPods,
-                servicePresent,
-                serverConfig,
-                credentials,
-                credentialsStored,
-                aclFile,
-                minAvailable,
-                rotation,
-                certificates,
-                around,
-                further);
     }
 
     /**

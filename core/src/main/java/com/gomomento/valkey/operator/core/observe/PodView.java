@@ -5,7 +5,11 @@ import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.Toleration;
+import com.gomomento.valkey.operator.core.observe.PodView.Limits;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -37,8 +41,15 @@ import java.util.SortedMap;
  * @param sizing how much CPU and memory the server may use; empty if Kubernetes can't change that while the pod runs, or
  *     the pod does not run yet
  * @param tolerations {@code spec.tolerations}, also those that admission has added
- * @param details further facts
+ * @param limits the limits of the server's container, whoever set them. An amount of 0 means no limit. Unlike {@link PodView#sizing}, they are known on
+ *     every Kubernetes, and also if only one of them is set.
+ * @param asCreated true if it is known that nobody has changed the pod's spec since admission
+ * @param volume the name of the PersistentVolumeClaim that has the server's files
+ * @param nodeSilence for how long neither the operator, nor the replicas, nor the API server have reached the pod's Kubernetes node, once that is long
+ *     enough for a takeover. The loop adds this fact, and no adapter does.
+ * @param secondIp the second of {@code status.podIPs}, which a pod has with dual stack
  */
+@RecordBuilder
 public record PodView(
         NodeName name,
         String uid,
@@ -59,7 +70,12 @@ public record PodView(
         SortedMap<String, String> annotations,
         Optional<Sizing> sizing,
         List<Toleration> tolerations,
-        PodDetails details) {
+        Optional<Limits> limits,
+        boolean asCreated,
+        Optional<String> volume,
+        Optional<Duration> nodeSilence,
+        Optional<String> secondIp)
+        implements PodViewBuilder.With {
 
     /** The reason that a kubelet gives for a container that it can't find. It has not seen it end. */
     private static final String NOT_SEEN = "ContainerStatusUnknown";
@@ -73,221 +89,20 @@ public record PodView(
         annotations = Check.sortedCopy(annotations);
     }
 
-    /**
-     * Creates a pod of which no further details are known.
-     *
-     * @deprecated use {@link #builder}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // Callers are to use the builder, not the longer constructor.
-    public PodView(
-            NodeName name,
-            String uid,
-            String version,
-            ShardId shard,
-            Phase phase,
-            boolean ready,
-            Optional<Instant> unreadySince,
-            Optional<Instant> deadline,
-            Optional<String> machine,
-            Optional<String> ip,
-            Instant createdAt,
-            Optional<Fingerprint> template,
-            String image,
-            Optional<Trouble> trouble,
-            Optional<Exit> exit,
-            SortedMap<String, String> labels,
-            SortedMap<String, String> annotations,
-            Optional<Sizing> sizing,
-            List<Toleration> tolerations) {
-        this(
-                name,
-                uid,
-                version,
-                shard,
-                phase,
-                ready,
-                unreadySince,
-                deadline,
-                machine,
-                ip,
-                createdAt,
-                template,
-                image,
-                trouble,
-                exit,
-                labels,
-                annotations,
-                sizing,
-                tolerations,
-                PodDetails.NONE);
-    }
-
-    /**
-     * Creates a pod that tolerates no taint.
-     *
-     * @deprecated use {@link #builder}
-     */
-    @Deprecated
-    public PodView(
-            NodeName name,
-            String uid,
-            String version,
-            ShardId shard,
-            Phase phase,
-            boolean ready,
-            Optional<Instant> unreadySince,
-            Optional<Instant> deadline,
-            Optional<String> machine,
-            Optional<String> ip,
-            Instant createdAt,
-            Optional<Fingerprint> template,
-            String image,
-            Optional<Trouble> trouble,
-            Optional<Exit> exit,
-            SortedMap<String, String> labels,
-            SortedMap<String, String> annotations,
-            Optional<Sizing> sizing) {
-        this(
-                name,
-                uid,
-                version,
-                shard,
-                phase,
-                ready,
-                unreadySince,
-                deadline,
-                machine,
-                ip,
-                createdAt,
-                template,
-                image,
-                trouble,
-                exit,
-                labels,
-                annotations,
-                sizing,
-                List.of());
-    }
-
-    /**
-     * Creates a pod that can't be resized while it runs.
-     *
-     * @deprecated use {@link #builder}
-     */
-    @Deprecated
-    public PodView(
-            NodeName name,
-            String uid,
-            String version,
-            ShardId shard,
-            Phase phase,
-            boolean ready,
-            Optional<Instant> unreadySince,
-            Optional<Instant> deadline,
-            Optional<String> machine,
-            Optional<String> ip,
-            Instant createdAt,
-            Optional<Fingerprint> template,
-            String image,
-            Optional<Trouble> trouble,
-            Optional<Exit> exit,
-            SortedMap<String, String> labels,
-            SortedMap<String, String> annotations) {
-        this(
-                name,
-                uid,
-                version,
-                shard,
-                phase,
-                ready,
-                unreadySince,
-                deadline,
-                machine,
-                ip,
-                createdAt,
-                template,
-                image,
-                trouble,
-                exit,
-                labels,
-                annotations,
-                Optional.empty());
-    }
-
-    /**
-     * Creates a pod that can't be resized while it runs, and without {@code unreadySince}.
-     *
-     * @deprecated use {@link #builder}
-     */
-    @Deprecated
-    public PodView(
-            NodeName name,
-            String uid,
-            String version,
-            ShardId shard,
-            Phase phase,
-            boolean ready,
-            Optional<Instant> deadline,
-            Optional<String> machine,
-            Optional<String> ip,
-            Instant createdAt,
-            Optional<Fingerprint> template,
-            String image,
-            Optional<Trouble> trouble,
-            Optional<Exit> exit,
-            SortedMap<String, String> labels,
-            SortedMap<String, String> annotations) {
-        this(
-                name,
-                uid,
-                version,
-                shard,
-                phase,
-                ready,
-                Optional.empty(),
-                deadline,
-                machine,
-                ip,
-                createdAt,
-                template,
-                image,
-                trouble,
-                exit,
-                labels,
-                annotations,
-                Optional.empty());
-    }
-
     /** Returns a builder for a pod that is not Ready, and of which nothing else is known. */
     public static PodViewBuilder builder(
             NodeName name, String uid, String version, ShardId shard, Phase phase, Instant createdAt) {
-        return new PodViewBuilder(name, uid, version, shard, phase, createdAt);
-    }
-
-    /** Returns a copy with other {@link #details}. */
-    public PodView withDetails(PodDetails other) {
-        return new PodView(
-                name,
-                uid,
-                version,
-                shard,
-                phase,
-                ready,
-                unreadySince,
-                deadline,
-                machine,
-                ip,
-                createdAt,
-                template,
-                image,
-                trouble,
-                exit,
-                labels,
-                annotations,
-                sizing,
-                tolerations,
-                other);
+        return PodViewBuilder.builder()
+                .name(name)
+                .uid(uid)
+                .version(version)
+                .shard(shard)
+                .phase(phase)
+                .createdAt(createdAt)
+                .image("")
+                .labels(Collections.emptySortedMap())
+                .annotations(Collections.emptySortedMap())
+                .tolerations(List.of());
     }
 
     /** True if the pod's server has ended for good. {@code restartPolicy: Never} makes these phases final. */

@@ -1,26 +1,23 @@
 package com.gomomento.valkey.operator.core.observe;
 
 import com.gomomento.valkey.operator.core.model.Check;
-import java.util.Objects;
 
 /**
  * What clients ask of servers, split by whether more shards would divide it. In a {@link LoadSample}, the figures count since the start of
  * the server. Everywhere else they are per second.
+ *
+ * @param commands the commands on keys. Each goes to one shard.
+ * @param publishes the calls of {@code PUBLISH}. Each reaches every server.
+ * @param evicts true if a full server makes room by evicting keys, and false if it may refuse writes
  */
-public final class Work {
+public record Work(double commands, double publishes, boolean evicts) {
 
     /** No commands, and a server that refuses writes when it is full. */
     public static final Work NONE = new Work(0, 0, false);
 
-    private final double commands;
-    private final double publishes;
-    private final boolean evicts;
-
-    private Work(double commands, double publishes, boolean evicts) {
+    /** Refuses amounts that are out of range. */
+    public Work {
         Check.that(commands >= 0 && publishes >= 0, "a number of commands is negative");
-        this.commands = commands;
-        this.publishes = publishes;
-        this.evicts = evicts;
     }
 
     /** Returns a copy with these commands on keys, 0 or more. */
@@ -38,21 +35,6 @@ public final class Work {
         return new Work(commands, publishes, possible);
     }
 
-    /** Returns the commands on keys. Each goes to one shard. */
-    public double commands() {
-        return commands;
-    }
-
-    /** Returns the calls of {@code PUBLISH}. Each reaches every server. */
-    public double publishes() {
-        return publishes;
-    }
-
-    /** Returns true if a full server makes room by evicting keys, and false if it may refuse writes. */
-    public boolean evicts() {
-        return evicts;
-    }
-
     /** Returns the sum of both. The result {@link #evicts} only if both do. */
     public Work plus(Work other) {
         return new Work(commands + other.commands, publishes + other.publishes, evicts && other.evicts);
@@ -65,23 +47,5 @@ public final class Work {
                 Math.max(0, later.work().commands - earlier.work().commands) / seconds,
                 Math.max(0, later.work().publishes - earlier.work().publishes) / seconds,
                 later.work().evicts);
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Work that
-                && Double.compare(commands, that.commands) == 0
-                && Double.compare(publishes, that.publishes) == 0
-                && evicts == that.evicts;
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(commands, publishes, evicts);
-    }
-
-    @Override
-    public String toString() {
-        return "Work[" + commands + ", " + publishes + ", " + evicts + "]";
     }
 }

@@ -60,7 +60,7 @@ public final class BackupPlanner {
                 || view.hasWork()
                 || Filling.preparing(published).isPresent()
                 || declaration.requests().containsKey(StoreListing.ANNOTATION)) {
-            Memories memories = ledger.details().memories();
+            Memories memories = ledger.memories();
             ObservedCluster cluster =
                     ObservedCluster.of(declaration, observation, Optional.of(published), ledger, memories, now);
             // Backups and refills go on while the spec can't be used.
@@ -76,7 +76,7 @@ public final class BackupPlanner {
                     });
         }
         // A step runs only the first actions, and a deletion that a finalizer holds comes again each time.
-        actions.addAll(Expiry.actions(declaration.uid(), declaration.details().backup(), view, published, now));
+        actions.addAll(Expiry.actions(declaration.uid(), declaration.backup(), view, published, now));
         view.backups().stream()
                 .filter(backup -> !backup.note().written())
                 .forEach(backup -> actions.add(new BackupAction.WriteStatus(backup, backup.status())));
@@ -110,7 +110,7 @@ public final class BackupPlanner {
     }
 
     private static Optional<Instant> nextBackup(ClusterStatus status) {
-        return status.details().backup().flatMap(BackupSummary::next);
+        return status.backup().flatMap(BackupSummary::next);
     }
 
     private static boolean changesServers(Action action) {

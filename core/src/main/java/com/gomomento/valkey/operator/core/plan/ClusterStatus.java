@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.access.Validity;
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.declare.AppliedConfig;
@@ -10,6 +12,8 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.volume.UnusedVolume;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -29,8 +33,17 @@ import java.util.stream.Stream;
  * @param slotsAssigned slots with an owner in the majority view, 0 to 16384
  * @param version of the server, if the spec is usable
  * @param endpoint host and port for clients
- * @param details the optional parts of the status
+ * @param external {@code status.external}; empty while no Service can be reached from outside of Kubernetes
+ * @param backup {@code status.backup}; empty if the cluster has nothing to do with backups
+ * @param fill the last restore or import; empty if there was none
+ * @param certificate {@code status.certificate}: of the certificates in use and their CAs, the one that expires first
+ * @param config {@code status.config}; empty if the cluster takes part in no rollouts
+ * @param specInForce {@code status.specInForce}; empty until the cluster has had a valid spec under an operator that stores it
+ * @param restoreRequest {@code status.restoreRequest}; empty if no restore into the running cluster was ever asked for
+ * @param binding {@code status.binding.name}; empty while the cluster has no Secret for applications
+ * @param unusedVolumes {@code status.unusedVolumes}
  */
+@RecordBuilder
 public record ClusterStatus(
         ClusterState state,
         String message,
@@ -43,7 +56,16 @@ public record ClusterStatus(
         int slotsAssigned,
         Optional<String> version,
         String endpoint,
-        StatusDetails details) {
+        Optional<ExternalAddress> external,
+        Optional<BackupSummary> backup,
+        Optional<Fill> fill,
+        Optional<Validity> certificate,
+        Optional<AppliedConfig> config,
+        Optional<StoredSpec> specInForce,
+        Optional<RestoreRequest> restoreRequest,
+        Optional<String> binding,
+        List<UnusedVolume> unusedVolumes)
+        implements ClusterStatusBuilder.With {
 
     public static final String PROGRESSING = "Progressing";
     public static final String STALLED = "Stalled";
@@ -63,34 +85,19 @@ public record ClusterStatus(
     public ClusterStatus {
         conditions = List.copyOf(conditions);
         nodes = List.copyOf(nodes);
+        unusedVolumes = List.copyOf(unusedVolumes);
     }
 
-    /** Creates the status of a cluster that only pods reach. */
-    public ClusterStatus(
-            ClusterState state,
-            String message,
-            long observedGeneration,
-            List<Condition> conditions,
-            int shards,
-            List<Node> nodes,
-            int readyNodes,
-            int desiredNodes,
-            int slotsAssigned,
-            Optional<String> version,
-            String endpoint) {
-        this(
-                state,
-                message,
-                observedGeneration,
-                conditions,
-                shards,
-                nodes,
-                readyNodes,
-                desiredNodes,
-                slotsAssigned,
-                version,
-                endpoint,
-                StatusDetails.NONE);
+    /** Returns a builder for a status without members, conditions and optional parts. */
+    public static ClusterStatusBuilder builder(ClusterState state, long observedGeneration) {
+        return ClusterStatusBuilder.builder()
+                .state(state)
+                .message("")
+                .observedGeneration(observedGeneration)
+                .conditions(List.of())
+                .nodes(List.of())
+                .endpoint("")
+                .unusedVolumes(List.of());
     }
 
     /**
@@ -125,12 +132,12 @@ public record ClusterStatus(
 
     /** Returns the restore or import that keeps clients from some shards, if there is one. */
     public Optional<Fill> unfinishedFill() {
-        return details.fill().filter(Fill::isUnfinished);
+        return fill.filter(Fill::isUnfinished);
     }
 
     /** Returns the request for a restore that lets clients only read, because the present data is backed up. */
     public Optional<RestoreRequest> readOnlyRequest() {
-        return details.restoreRequest().filter(RestoreRequest::isReadOnly);
+        return restoreRequest.filter(RestoreRequest::isReadOnly);
     }
 
     /** Returns which nodes were killed lately because they were out of memory, if this status says so. */
@@ -153,13 +160,14 @@ public record ClusterStatus(
     }
 
     /** Returns this status with another message. Conditions that had the old message get the new one, too. */
+    @Override
     public ClusterStatus withMessage(String words) {
         List<Condition> reworded = conditions.stream()
                 .map(condition -> condition.message().equals(message)
                         ? new Condition(condition.type(), condition.holds(), condition.reason(), words)
                         : condition)
                 .toList();
-        return with(words, reworded, details);
+        return with().message(words).conditions(reworded).build();
     }
 
     /** Returns this status with another {@code status.config}, and with or without the condition {@link #ROLLOUT_PENDING}. */
@@ -169,28 +177,7 @@ public record ClusterStatus(
                                 .filter(condition -> !condition.type().equals(ROLLOUT_PENDING)),
                         pending.stream())
                 .toList();
-        return with(message, all, details.withConfig(config));
-    }
-
-    /** Returns a copy with another {@link StatusDetails#specInForce}. */
-    public ClusterStatus withSpecInForce(Optional<StoredSpec> spec) {
-        return with(message, conditions, details.withSpecInForce(spec));
-    }
-
-    private ClusterStatus with(String words, List<Condition> all, StatusDetails further) {
-        return new ClusterStatus(
-                state,
-                words,
-                observedGeneration,
-                all,
-                shards,
-                nodes,
-                readyNodes,
-                desiredNodes,
-                slotsAssigned,
-                version,
-                endpoint,
-                further);
+        return with().conditions(all).config(config).build();
     }
 
     /**

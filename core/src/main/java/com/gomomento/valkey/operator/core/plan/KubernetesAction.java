@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -88,8 +89,11 @@ public sealed interface KubernetesAction extends Action {
      * @param template fingerprint of the inputs, for the pod's annotation
      * @param aclFile fingerprint of the ACL file that the pod will read, for its annotation
      * @param avoids names of Kubernetes nodes on which the pod must not run
-     * @param details its volume, and how the server loads it
+     * @param volume its volume; empty if its files are lost with its pod
+     * @param partialLoad true if its server may skip the commands of an old volume that fail, because the user has accepted that
+     * @param unwritable the value of {@link Markers#REPLACES_UNWRITABLE}, if the pod gets that annotation
      */
+    @RecordBuilder
     record CreateMember(
             NodeName name,
             ShardId shard,
@@ -99,23 +103,12 @@ public sealed interface KubernetesAction extends Action {
             Fingerprint template,
             Fingerprint aclFile,
             List<String> avoids,
-            MemberDetails details)
-            implements KubernetesAction {
+            Optional<MemberVolume> volume,
+            boolean partialLoad,
+            Optional<Fingerprint> unwritable)
+            implements KubernetesAction, KubernetesActionCreateMemberBuilder.With {
 
-        /** Creates a member without a volume. */
-        public CreateMember(
-                NodeName name,
-                ShardId shard,
-                int ordinal,
-                Optional<NodeName> replaces,
-                ClusterSpec spec,
-                Fingerprint template,
-                Fingerprint aclFile,
-                List<String> avoids) {
-            this(name, shard, ordinal, replaces, spec, template, aclFile, avoids, MemberDetails.NONE);
-        }
-
-        /** Creates a member that may run wherever its placement allows. */
+        /** Creates a member without a volume that may run wherever its placement allows. */
         public CreateMember(
                 NodeName name,
                 ShardId shard,
@@ -124,7 +117,18 @@ public sealed interface KubernetesAction extends Action {
                 ClusterSpec spec,
                 Fingerprint template,
                 Fingerprint aclFile) {
-            this(name, shard, ordinal, replaces, spec, template, aclFile, List.of());
+            this(
+                    name,
+                    shard,
+                    ordinal,
+                    replaces,
+                    spec,
+                    template,
+                    aclFile,
+                    List.of(),
+                    Optional.empty(),
+                    false,
+                    Optional.empty());
         }
 
         /** Returns a copy that avoids these Kubernetes nodes, too. */
@@ -133,29 +137,20 @@ public sealed interface KubernetesAction extends Action {
                     .distinct()
                     .sorted()
                     .toList();
-            return with(all, details);
+            return withAvoids(all);
         }
 
         /** Returns a copy with this volume. */
         public CreateMember on(MemberVolume volume) {
-            return with(avoids, details.withVolume(Optional.of(volume)));
-        }
-
-        /** Returns a copy whose server goes on when a command on its old volume fails. */
-        public CreateMember withPartialLoad() {
-            return with(avoids, details.withPartialLoad());
-        }
-
-        private CreateMember with(List<String> newAvoids, MemberDetails newDetails) {
-            return new CreateMember(name, shard, ordinal, replaces, spec, template, aclFile, newAvoids, newDetails);
+            return withVolume(Optional.of(volume));
         }
 
         /** Returns the arguments of the new server that follow from the spec and its volume. */
         public List<String> arguments() {
             List<String> arguments = new ArrayList<>(ServerConfig.arguments(spec));
-            details.volume().ifPresent(volume -> arguments.addAll(VolumeDirectives.arguments(volume.fsync())));
-            if (details.volume().orElse(null) instanceof MemberVolume.Old) {
-                arguments.addAll(LoadDirectives.arguments(details.partialLoad()));
+            volume.ifPresent(own -> arguments.addAll(VolumeDirectives.arguments(own.fsync())));
+            if (volume.orElse(null) instanceof MemberVolume.Old) {
+                arguments.addAll(LoadDirectives.arguments(partialLoad));
                 if (!spec.reach().isStandalone()) {
                     arguments.addAll(LoadDirectives.NO_WRITES);
                 }
@@ -178,8 +173,8 @@ public sealed interface KubernetesAction extends Action {
             annotations.put(Markers.DIRECTIVES, ServerConfig.directives(spec));
             annotations.put(Markers.ACCESS, aclFile.hex());
             annotations.put(Markers.AVOIDS, String.join(" ", avoids));
-            details.unwritable().ifPresent(images -> annotations.put(Markers.REPLACES_UNWRITABLE, images.hex()));
-            if (details.volume().orElse(null) instanceof MemberVolume.Old old) {
+            unwritable.ifPresent(images -> annotations.put(Markers.REPLACES_UNWRITABLE, images.hex()));
+            if (volume.orElse(null) instanceof MemberVolume.Old old) {
                 annotations.put(Start.ANNOTATION, old.start().text());
             }
             return annotations;

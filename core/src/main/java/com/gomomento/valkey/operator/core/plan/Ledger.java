@@ -10,6 +10,10 @@ import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
 import com.gomomento.valkey.operator.core.observe.NodeReport.MemoryUse;
+import com.gomomento.valkey.operator.core.plan.note.BusyServers;
+import com.gomomento.valkey.operator.core.plan.note.Downtime;
+import com.gomomento.valkey.operator.core.plan.note.Memories;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -38,7 +42,6 @@ import java.util.TreeSet;
  * @param crashes deaths of members soon after their start, by shard
  * @param unsettledSince since when something differs from the spec; empty while nothing does
  * @param moving how slots are shared out among the present number of shards; empty if they are even by number
- * @param setbacks kept only for compatibility; the planner neither reads nor fills it
  * @param directives what servers said to new directives, by member, while that matters
  * @param doubt a new spec that was seen to fail and that no member runs with
  * @param disowned slots that views give to nodes which don't have them
@@ -49,8 +52,10 @@ import java.util.TreeSet;
  * @param writes how fast the data of each member changes
  * @param givenUp slots of lost shards that nobody serves again yet. Their loss was told.
  * @param access what servers have told of their users and certificates
- * @param details the planner's internal memories
+ * @param epochFloor the epoch to which primaries are being raised, if they are
+ * @param memories what single rules remember. A program that embeds the planner just passes it on.
  */
+@RecordBuilder
 public record Ledger(
         String cluster,
         Optional<ClusterSpec> lastGood,
@@ -64,7 +69,6 @@ public record Ledger(
         SortedMap<ShardId, Crashes> crashes,
         Optional<Instant> unsettledSince,
         Optional<Moving> moving,
-        SortedMap<String, Setback> setbacks,
         SortedMap<NodeName, DirectivesAnswer> directives,
         Optional<Doubt> doubt,
         Optional<Disowned> disowned,
@@ -75,7 +79,9 @@ public record Ledger(
         SortedMap<NodeName, Writes> writes,
         SlotSet givenUp,
         AccessLedger access,
-        LedgerDetails details) {
+        Optional<EpochFloor> epochFloor,
+        Memories memories)
+        implements LedgerBuilder.With {
 
     /** The ledger of a cluster that was never seen before. Its heartbeats are due at once. */
     public static final Ledger EMPTY = knowing("", Optional.empty());
@@ -109,234 +115,82 @@ public record Ledger(
         unreachedSince = Check.sortedCopy(unreachedSince);
         missedSince = Check.sortedCopy(missedSince);
         crashes = Check.sortedCopy(crashes);
-        setbacks = Check.sortedCopy(setbacks);
         directives = Check.sortedCopy(directives);
         said = Check.sortedCopy(said);
         memory = Check.sortedCopy(memory);
         writes = Check.sortedCopy(writes);
     }
 
-    /**
-     * Creates a ledger without details.
-     *
-     * @deprecated use {@link #toBuilder} of {@link #EMPTY}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // Callers are to use the builder, not the longer constructor.
-    public Ledger(
-            String cluster,
-            Optional<ClusterSpec> lastGood,
-            SortedMap<String, Refusal> refusals,
-            SortedMap<String, Instant> pending,
-            SortedMap<NodeName, End> endings,
-            SortedMap<NodeName, Instant> silentSince,
-            SortedMap<NodeName, Instant> hungSince,
-            SortedMap<NodeName, Instant> unreachedSince,
-            SortedMap<NodeId, Instant> missedSince,
-            SortedMap<ShardId, Crashes> crashes,
-            Optional<Instant> unsettledSince,
-            Optional<Moving> moving,
-            SortedMap<String, Setback> setbacks,
-            SortedMap<NodeName, DirectivesAnswer> directives,
-            Optional<Doubt> doubt,
-            Optional<Disowned> disowned,
-            Instant wordedAt,
-            SortedMap<String, String> said,
-            Instant nextHeartbeat,
-            SortedMap<NodeName, MemoryUse> memory,
-            SortedMap<NodeName, Writes> writes,
-            SlotSet givenUp,
-            AccessLedger access) {
-        this(
-                cluster,
-                lastGood,
-                refusals,
-                pending,
-                endings,
-                silentSince,
-                hungSince,
-                unreachedSince,
-                missedSince,
-                crashes,
-                unsettledSince,
-                moving,
-                setbacks,
-                directives,
-                doubt,
-                disowned,
-                wordedAt,
-                said,
-                nextHeartbeat,
-                memory,
-                writes,
-                givenUp,
-                access,
-                LedgerDetails.NONE);
+    /** Returns for how many seconds a primary was out of service, if that is over. */
+    public Optional<Long> secondsOfDowntime(NodeName primary) {
+        return memories.get(Downtime.OF_PRIMARIES, primary).flatMap(Downtime::seconds);
     }
 
-    /**
-     * Creates a ledger that knows nothing of users and certificates.
-     *
-     * @deprecated use {@link #toBuilder} of {@link #EMPTY}
-     */
-    @Deprecated
-    public Ledger(
-            String cluster,
-            Optional<ClusterSpec> lastGood,
-            SortedMap<String, Refusal> refusals,
-            SortedMap<String, Instant> pending,
-            SortedMap<NodeName, End> endings,
-            SortedMap<NodeName, Instant> silentSince,
-            SortedMap<NodeName, Instant> hungSince,
-            SortedMap<NodeName, Instant> unreachedSince,
-            SortedMap<NodeId, Instant> missedSince,
-            SortedMap<ShardId, Crashes> crashes,
-            Optional<Instant> unsettledSince,
-            Optional<Moving> moving,
-            SortedMap<String, Setback> setbacks,
-            SortedMap<NodeName, DirectivesAnswer> directives,
-            Optional<Doubt> doubt,
-            Optional<Disowned> disowned,
-            Instant wordedAt,
-            SortedMap<String, String> said,
-            Instant nextHeartbeat,
-            SortedMap<NodeName, MemoryUse> memory,
-            SortedMap<NodeName, Writes> writes,
-            SlotSet givenUp) {
-        this(
-                cluster,
-                lastGood,
-                refusals,
-                pending,
-                endings,
-                silentSince,
-                hungSince,
-                unreachedSince,
-                missedSince,
-                crashes,
-                unsettledSince,
-                moving,
-                setbacks,
-                directives,
-                doubt,
-                disowned,
-                wordedAt,
-                said,
-                nextHeartbeat,
-                memory,
-                writes,
-                givenUp,
-                AccessLedger.EMPTY);
-    }
-
-    /**
-     * Creates a ledger that knows neither what members used nor which slots were given up.
-     *
-     * @deprecated use {@link #toBuilder} of {@link #EMPTY}
-     */
-    @Deprecated
-    public Ledger(
-            String cluster,
-            Optional<ClusterSpec> lastGood,
-            SortedMap<String, Refusal> refusals,
-            SortedMap<String, Instant> pending,
-            SortedMap<NodeName, End> endings,
-            SortedMap<NodeName, Instant> silentSince,
-            SortedMap<NodeName, Instant> hungSince,
-            SortedMap<NodeName, Instant> unreachedSince,
-            SortedMap<NodeId, Instant> missedSince,
-            SortedMap<ShardId, Crashes> crashes,
-            Optional<Instant> unsettledSince,
-            Optional<Moving> moving,
-            SortedMap<String, Setback> setbacks,
-            SortedMap<NodeName, DirectivesAnswer> directives,
-            Optional<Doubt> doubt,
-            Optional<Disowned> disowned,
-            Instant wordedAt,
-            SortedMap<String, String> said,
-            Instant nextHeartbeat) {
-        this(
-                cluster,
-                lastGood,
-                refusals,
-                pending,
-                endings,
-                silentSince,
-                hungSince,
-                unreachedSince,
-                missedSince,
-                crashes,
-                unsettledSince,
-                moving,
-                setbacks,
-                directives,
-                doubt,
-                disowned,
-                wordedAt,
-                said,
-                nextHeartbeat,
-                new TreeMap<>(),
-                new TreeMap<>(),
-                SlotSet.EMPTY);
-    }
-
-    /** Returns a builder that begins with this ledger. */
-    public LedgerBuilder toBuilder() {
-        return new LedgerBuilder(this);
+    /** Returns since when scripts have blocked servers, by member. */
+    public Map<NodeName, Instant> busySince() {
+        return memories.of(BusyServers.SINCE);
     }
 
     /** True if something waits for a deadline or a next try, so that each step must make a plan. */
     public boolean preventsRest() {
-        return !refusals.isEmpty() || !pending.isEmpty() || details.memories().preventRest();
+        return !refusals.isEmpty() || !pending.isEmpty() || memories.preventRest();
     }
 
     /** Returns this ledger with the results of the actions of its step. */
     public Ledger withResults(
             Map<String, Refusal> refused, Map<String, Instant> given, Map<NodeName, DirectivesAnswer> answered) {
-        LedgerBuilder next = new LedgerBuilder(this);
-        next.refusals = Check.sortedCopy(refused);
-        next.pending = Check.sortedCopy(given);
-        next.directives = Check.sortedCopy(answered);
-        return next.build();
+        return with().refusals(Check.sortedCopy(refused))
+                .pending(Check.sortedCopy(given))
+                .directives(Check.sortedCopy(answered))
+                .build();
     }
 
     /** Returns this ledger with what servers have just told of their slots. What was known before stays as it was. */
     public Ledger withSlotSizes(int shards, SlotSizes told) {
-        LedgerBuilder next = new LedgerBuilder(this);
-        next.moving = Optional.of(moving.filter(known -> known.shards() == shards)
+        return withMoving(Optional.of(moving.filter(known -> known.shards() == shards)
                 .map(known -> new Moving(shards, known.slots(), known.sizes().or(told)))
-                .orElseGet(() -> new Moving(shards, 0, told)));
-        return next.build();
-    }
-
-    /** Returns this ledger with what servers have just told of their users and certificates. */
-    public Ledger withAccess(AccessLedger told) {
-        LedgerBuilder next = new LedgerBuilder(this);
-        next.access = told;
-        return next.build();
+                .orElseGet(() -> new Moving(shards, 0, told))));
     }
 
     /** Returns a ledger with nothing but the last usable spec. */
     private static Ledger knowing(String cluster, Optional<ClusterSpec> lastGood) {
-        LedgerBuilder next = new LedgerBuilder();
-        next.cluster = cluster;
-        next.lastGood = lastGood;
-        return next.build();
+        return LedgerBuilder.builder()
+                .cluster(cluster)
+                .lastGood(lastGood)
+                .refusals(Collections.emptySortedMap())
+                .pending(Collections.emptySortedMap())
+                .endings(Collections.emptySortedMap())
+                .silentSince(Collections.emptySortedMap())
+                .hungSince(Collections.emptySortedMap())
+                .unreachedSince(Collections.emptySortedMap())
+                .missedSince(Collections.emptySortedMap())
+                .crashes(Collections.emptySortedMap())
+                .directives(Collections.emptySortedMap())
+                .said(Collections.emptySortedMap())
+                .memory(Collections.emptySortedMap())
+                .writes(Collections.emptySortedMap())
+                .wordedAt(Instant.EPOCH)
+                .nextHeartbeat(Instant.EPOCH)
+                .givenUp(SlotSet.EMPTY)
+                .access(AccessLedger.EMPTY)
+                .memories(Memories.NONE)
+                .build();
     }
 
     /** Returns this ledger after the heartbeat that was due. A late heartbeat does not delay the next one, unless that is late, too. */
     public Ledger afterHeartbeat(Instant now) {
         Instant next = nextHeartbeat.plus(HEARTBEAT);
-        return withSaid(said, next.isAfter(now) ? next : now.plus(HEARTBEAT));
+        return withNextHeartbeat(next.isAfter(now) ? next : now.plus(HEARTBEAT));
     }
 
-    /** Returns this ledger after a step that did nothing but report. */
-    Ledger withSaid(SortedMap<String, String> told, Instant heartbeat) {
-        LedgerBuilder next = new LedgerBuilder(this);
-        next.said = told;
-        next.nextHeartbeat = heartbeat;
-        return next.build();
-    }
+    /**
+     * The config epoch that the primaries on the operator's side of a network partition need before they serve again. It is kept only
+     * while most primaries are missing, so it never keeps a cluster from resting.
+     *
+     * @param epoch higher than any that the other side can have reached
+     * @param since when the operator began to raise epochs
+     */
+    public record EpochFloor(long epoch, Instant since) {}
 
     /**
      * A pod that has ended, or is being deleted.
@@ -354,13 +208,7 @@ public record Ledger(
      * @param sizes data in each slot when servers were asked, which is once for each number of shards. They stay as they were: if
      *     slots were weighed again while they move, they would move for ever.
      */
-    public record Moving(int shards, int slots, SlotSizes sizes) {
-
-        /** Creates a resharding without slot sizes, in which all slots count the same. */
-        public Moving(int shards, int slots) {
-            this(shards, slots, SlotSizes.UNKNOWN);
-        }
-    }
+    public record Moving(int shards, int slots, SlotSizes sizes) {}
 
     /**
      * Tries of one kind that failed in a row, such as the planned failovers of one primary.

@@ -113,13 +113,12 @@ public final class LeftoverPlanner {
     }
 
     private boolean lacksData() {
-        boolean awaitsBackup = cluster.details()
-                        .backup()
+        boolean awaitsBackup = cluster.backup()
                         .filter(backup -> backup.onShardLoss() == BackupSpec.OnShardLoss.RESTORE)
                         .isPresent()
                 && kubernetes.backups().good(view.earlier(cluster)).isEmpty();
         return predecessor.filter(note -> note.isContinuedBy(cluster)).isPresent()
-                && (cluster.details().storage().isPresent()
+                && (cluster.storage().isPresent()
                         ? volumes().map(Volume::shard).distinct().count() < size().orElse(cluster.shards())
                         : awaitsBackup);
     }
@@ -130,7 +129,7 @@ public final class LeftoverPlanner {
                 && pod.source() != Leftover.Source.OTHER_NAMESPACE
                 && (pod.mode() != cluster.reach().mode()
                         || pod.tls() != cluster.tlsSecret().isPresent()
-                        || (pod.hasVolume() && cluster.details().storage().isEmpty())));
+                        || (pod.hasVolume() && cluster.storage().isEmpty())));
         if (unfit.isPresent()) {
             return Optional.of(
                     "pod " + unfit.get().object().name()
@@ -138,7 +137,7 @@ public final class LeftoverPlanner {
         }
         // The data may be a part of an unfinished import, or other data than the user asks for now.
         return predecessor
-                .filter(note -> cluster.details().bootstrap().isPresent() && !note.isContinuedBy(cluster))
+                .filter(note -> cluster.bootstrap().isPresent() && !note.isContinuedBy(cluster))
                 .filter(note ->
                         hasServers() || (!note.served() && volumes().findAny().isPresent()))
                 .map(_ ->
@@ -185,9 +184,8 @@ public final class LeftoverPlanner {
 
     private Stream<Volume> volumes() {
         return kubernetes.volumes().volumes().values().stream()
-                .filter(volume -> cluster.details().storage().isPresent()
-                        && volume.owner().isEmpty()
-                        && !volume.terminating());
+                .filter(volume ->
+                        cluster.storage().isPresent() && volume.owner().isEmpty() && !volume.terminating());
     }
 
     /**

@@ -2,11 +2,17 @@ package com.gomomento.valkey.operator.core.plan;
 
 import com.gomomento.valkey.operator.core.model.Check;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 
-/** The limits of a key-by-key migration that only the planner knows, and not the two servers. {@link MoveCheck} judges keys by them. */
-public final class MoveLimits {
+/**
+ * The limits of a key-by-key migration that only the planner knows, and not the two servers. {@link MoveCheck} judges keys by them.
+ *
+ * @param cpuMillis the thousandths of a CPU that each container has at least
+ * @param memoryBytes the bytes of memory that each container has at least; 0 if there is no limit
+ * @param nodeTimeout the shortest {@code cluster-node-timeout} of all members, if it is known
+ * @param harmful the key that has blocked its server before, if there is one
+ */
+public record MoveLimits(long cpuMillis, long memoryBytes, Optional<Duration> nodeTimeout, Optional<KeySize> harmful) {
 
     /** Nothing is known: each server is taken to have a whole CPU, and no limit of memory. */
     public static final MoveLimits NONE = new MoveLimits(1000, 0, Optional.empty(), Optional.empty());
@@ -20,18 +26,10 @@ public final class MoveLimits {
     /** After this time, another operator may end that lock. The rest of the time is for commands that are slow on their way. */
     public static final Duration LOCK_EXPIRES = Duration.ofSeconds(20);
 
-    private final long cpuMillis;
-    private final long memoryBytes;
-    private final Optional<Duration> nodeTimeout;
-    private final Optional<KeySize> harmful;
-
-    private MoveLimits(long cpuMillis, long memoryBytes, Optional<Duration> nodeTimeout, Optional<KeySize> harmful) {
+    /** Refuses amounts that are out of range. */
+    public MoveLimits {
         Check.atLeast("thousandths of a CPU", 1, cpuMillis);
         Check.atLeast("memory", 0, memoryBytes);
-        this.cpuMillis = cpuMillis;
-        this.memoryBytes = memoryBytes;
-        this.nodeTimeout = nodeTimeout;
-        this.harmful = harmful;
     }
 
     /** Returns a copy for containers with this many thousandths of a CPU, 1 or more. */
@@ -52,40 +50,6 @@ public final class MoveLimits {
     /** Returns a copy that names a key which has blocked its server before, so that it is not sent again. */
     public MoveLimits withHarmful(KeySize key) {
         return new MoveLimits(cpuMillis, memoryBytes, nodeTimeout, Optional.of(key));
-    }
-
-    /** Returns the thousandths of a CPU that each container has at least. */
-    public long cpuMillis() {
-        return cpuMillis;
-    }
-
-    /** Returns the bytes of memory that each container has at least; 0 if there is no limit. */
-    public long memoryBytes() {
-        return memoryBytes;
-    }
-
-    /** Returns the shortest {@code cluster-node-timeout} of all members, if it is known. */
-    public Optional<Duration> nodeTimeout() {
-        return nodeTimeout;
-    }
-
-    /** Returns the key that has blocked its server before, if there is one. */
-    public Optional<KeySize> harmful() {
-        return harmful;
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof MoveLimits that
-                && cpuMillis == that.cpuMillis
-                && memoryBytes == that.memoryBytes
-                && nodeTimeout.equals(that.nodeTimeout)
-                && harmful.equals(that.harmful);
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(cpuMillis, memoryBytes, nodeTimeout, harmful);
     }
 
     @Override

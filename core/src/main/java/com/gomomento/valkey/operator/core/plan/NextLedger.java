@@ -60,46 +60,51 @@ final class NextLedger {
             Draft draft,
             Instant wordedAt,
             Instant nextHeartbeat) {
-        LedgerBuilder next = new LedgerBuilder(situation.ledger());
-        next.cluster = situation.metadata().uid();
+        LedgerBuilder next = situation.ledger().with();
+        next.cluster(situation.metadata().uid());
         if (declared.basis() != Situation.Basis.PODS) {
-            next.lastGood = Optional.of(declared.spec().resolved());
+            next.lastGood(Optional.of(declared.spec().resolved()));
         }
-        next.endings = endings(situation);
-        next.silentSince =
-                since(member -> isSilenceTimed(member, situation), situation, situation.missing()::silentSince);
-        next.hungSince = since(
+        next.endings(endings(situation));
+        next.silentSince(
+                since(member -> isSilenceTimed(member, situation), situation, situation.missing()::silentSince));
+        next.hungSince(since(
                 member -> UnreachablePrimary.hangsAndBlocksShard(member, situation),
                 situation,
-                situation.missing()::hungSince);
-        next.unreachedSince = since(
+                situation.missing()::hungSince));
+        next.unreachedSince(since(
                 member -> member.neverAnswered() || situation.busPorts().lacksLink(member),
                 situation,
-                situation.missing()::unreachedSince);
-        next.missedSince = missed(situation);
-        next.crashes = situation.deaths().crashes();
-        next.unsettledSince = draft.reasons().isEmpty()
-                ? Optional.empty()
-                : situation.ledger().unsettledSince().or(() -> Optional.of(situation.now()));
-        next.moving = moving(situation, draft);
+                situation.missing()::unreachedSince));
+        next.missedSince(missed(situation));
+        next.crashes(situation.deaths().crashes());
+        next.unsettledSince(
+                draft.reasons().isEmpty()
+                        ? Optional.empty()
+                        : situation.ledger().unsettledSince().or(() -> Optional.of(situation.now())));
+        next.moving(moving(situation, draft));
 
-        next.directives = directives(declared);
-        next.doubt = UnprovenSpec.next(doubt, situation);
-        next.disowned = situation.slotsMove()
-                ? Optional.empty()
-                : OrphanedSlots.next(
-                        situation.cluster().disowned(), situation.ledger().disowned(), situation.now());
-        next.wordedAt = wordedAt;
-        next.said = draft.said();
-        next.nextHeartbeat = nextHeartbeat;
-        next.memory = memory(situation);
-        next.writes = WriteRates.next(situation);
-        next.givenUp = situation
+        next.directives(directives(declared));
+        next.doubt(UnprovenSpec.next(doubt, situation));
+        next.disowned(
+                situation.slotsMove()
+                        ? Optional.empty()
+                        : OrphanedSlots.next(
+                                situation.cluster().disowned(),
+                                situation.ledger().disowned(),
+                                situation.now()));
+        next.wordedAt(wordedAt);
+        next.said(draft.said());
+        next.nextHeartbeat(nextHeartbeat);
+        next.memory(memory(situation));
+        next.writes(WriteRates.next(situation));
+        next.givenUp(situation
                 .ledger()
                 .givenUp()
                 .plus(draft.losses().givenUp())
-                .minus(situation.cluster().servedSlots());
-        next.details = new LedgerDetails(EpochLead.next(situation, draft.actions()), memories(situation, draft));
+                .minus(situation.cluster().servedSlots()));
+        next.epochFloor(EpochLead.next(situation, draft.actions()));
+        next.memories(memories(situation, draft));
         return next.build();
     }
 

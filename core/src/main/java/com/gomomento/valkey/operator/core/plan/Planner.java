@@ -247,7 +247,7 @@ public final class Planner {
 
     private static Plan reportOnly(ClusterStatus status, Heartbeat heartbeat, Draft draft, Ledger ledger) {
         heartbeat.explain(status, draft, ledger);
-        Ledger next = ledger.withSaid(draft.said(), heartbeat.next());
+        Ledger next = ledger.withSaid(draft.said()).withNextHeartbeat(heartbeat.next());
         return new Plan(List.of(), status, draft.requeueAfter(), draft.reasons(), draft.events(), next);
     }
 
@@ -287,8 +287,8 @@ public final class Planner {
             draft.progress(Draft.Rank.ASIDE, "checking the new spec before its storage and backup take effect");
             draft.wakeWhenNoticed();
         }
-        ObservedCluster cluster = ObservedCluster.of(
-                declaration, observation, published, ledger, ledger.details().memories(), now);
+        ObservedCluster cluster =
+                ObservedCluster.of(declaration, observation, published, ledger, ledger.memories(), now);
         Situation declared = Situation.of(declaration, inForce.spec().get(), basis, cluster);
         Optional<Ledger.Doubt> doubt = UnprovenSpec.doubt(declared);
         Situation situation = UnprovenSpec.settle(
@@ -351,8 +351,8 @@ public final class Planner {
         boolean valid = inForce.source() == SpecInForce.Source.WRITTEN;
         boolean declared = inForce.source() != SpecInForce.Source.PODS;
         Optional<ClusterStatus> published = situation.cluster().published();
-        draft.fill().publish(published.flatMap(status -> status.details().fill()));
-        draft.fill().publishRequest(published.flatMap(status -> status.details().restoreRequest()));
+        draft.fill().publish(published.flatMap(status -> status.fill()));
+        draft.fill().publishRequest(published.flatMap(status -> status.restoreRequest()));
         boolean collected = situation.cluster().kubernetes().isCollected(inForce.declaration());
         for (Rule rule : rules) {
             // Slots that have begun to leave a shard go on moving, because no rule repairs the shard that they leave.

@@ -35,7 +35,7 @@ public final class RequiredReplica {
         boolean usersDemand = spec.stream()
                 .flatMap(known -> known.server().directives().entrySet().stream())
                 .anyMatch(set -> Directive.nameOf(set.getKey()).equals(DIRECTIVE) && !OFF.equals(set.getValue()));
-        return pod.details().volume().isPresent()
+        return pod.volume().isPresent()
                 && !usersDemand
                 && !ServerConfig.usersDirectives(pod, spec).contains(DIRECTIVE);
     }

@@ -307,7 +307,7 @@ public final class ServerConfig {
     public static Optional<PodView.Limits> limits(PodView pod) {
         return pod.sizing()
                 .map(PodView.Sizing::inForce)
-                .or(pod.details()::limits)
+                .or(pod::limits)
                 .or(() -> resources(pod).map(made -> limits(made.cpu(), made.memory())));
     }
 
@@ -334,7 +334,7 @@ public final class ServerConfig {
         // cache.
         SortedSet<String> names = usersDirectives(pod, known);
         names.addAll(SET_AT_RUN_TIME);
-        if (pod.details().volume().isPresent()) {
+        if (pod.volume().isPresent()) {
             names.addAll(VolumeDirectives.AT_RUN_TIME);
             names.add(LoadDirectives.MIN_REPLICAS);
         }

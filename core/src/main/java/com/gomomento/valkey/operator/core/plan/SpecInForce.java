@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.plan;
 
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.StoredSpec;
 import com.gomomento.valkey.operator.core.directive.ModuleLine;
@@ -92,8 +91,7 @@ public final class SpecInForce {
                 && fault.isEmpty()
                 && !hasRefusedUsers(written, spec, earlier, observation)) {
             return new SpecInForce(
-                    stored.map(old ->
-                                    keepingSafeguards(written, old.declaration().details()))
+                    stored.map(old -> keepingSafeguards(written, old.declaration()))
                             .orElse(written),
                     Optional.of(spec),
                     Source.WRITTEN,
@@ -144,13 +142,12 @@ public final class SpecInForce {
 
     /** Returns the spec that a status stores. */
     public static Optional<StoredSpec> stored(Optional<ClusterStatus> published) {
-        return published.flatMap(status -> status.details().specInForce());
+        return published.flatMap(status -> status.specInForce());
     }
 
-    /** Returns the details of the written spec and of the stored one. Until a step has chosen, either may be in force. */
-    public static Stream<DeclarationDetails> eitherOf(ClusterDeclaration written, Optional<ClusterStatus> published) {
-        return Stream.concat(Stream.of(written), stored(published).map(StoredSpec::declaration).stream())
-                .map(ClusterDeclaration::details);
+    /** Returns the written spec and the stored one. Until a step has chosen, either may be in force. */
+    public static Stream<ClusterDeclaration> eitherOf(ClusterDeclaration written, Optional<ClusterStatus> published) {
+        return Stream.concat(Stream.of(written), stored(published).map(StoredSpec::declaration).stream());
     }
 
     /** Returns the last valid spec. Only the operator's memory has its users, and knows of a spec whose status could not be written. */
@@ -193,44 +190,37 @@ public final class SpecInForce {
                 : next.filter(whole -> whole.toString().length() <= LONGEST);
     }
 
-    private static ClusterDeclaration keepingSafeguards(ClusterDeclaration written, DeclarationDetails before) {
-        DeclarationDetails details = written.details();
+    private static ClusterDeclaration keepingSafeguards(ClusterDeclaration written, ClusterDeclaration before) {
         Optional<Storage> storage = before.storage()
-                .map(old -> details.storage()
+                .map(old -> written.storage()
                         .map(wanted -> wanted.withFsync(old.fsync())
                                 .withWhenDeleted(old.whenDeleted())
                                 .withKeepUnused(old.keepUnused()))
                         .orElse(old))
-                .or(details::storage);
-        DeclarationDetails kept =
-                details.withStorage(storage).withBackup(before.backup().or(details::backup));
-        return kept.equals(details) ? written : heedingShardLoss(written.withDetails(kept), written);
+                .or(written::storage);
+        ClusterDeclaration kept =
+                written.withStorage(storage).withBackup(before.backup().or(written::backup));
+        return kept.equals(written) ? written : heedingShardLoss(kept, written);
     }
 
     /** A shard that has come back empty is never refilled. So a written {@code onShardLoss} that prevents this does not wait to be stored. */
     private static ClusterDeclaration heedingShardLoss(ClusterDeclaration inForce, ClusterDeclaration written) {
-        return written.details()
-                .backup()
+        return written.backup()
                 .map(BackupSpec::onShardLoss)
                 .filter(choice -> choice == BackupSpec.OnShardLoss.RESTORE || choice == BackupSpec.OnShardLoss.WAIT)
-                .flatMap(choice -> inForce.details()
-                        .backup()
+                .flatMap(choice -> inForce.backup()
                         .map(old -> new BackupSpec(old.store(), old.schedule(), old.retention(), choice, old.fault())))
-                .map(backup -> inForce.withDetails(inForce.details().withBackup(Optional.of(backup))))
+                .map(backup -> inForce.withBackup(Optional.of(backup)))
                 .orElse(inForce);
     }
 
     /** Returns the declaration of a cluster that was Invalid before any spec was stored. Its volumes stay as they are, and no backup expires. */
     private static ClusterDeclaration asPodsShow(ClusterDeclaration written, Observation observation) {
-        DeclarationDetails details = written.details();
         KubernetesView view = observation.kubernetes();
         Optional<Volume> newest = view.pods().values().stream()
                 .sorted(Comparator.comparing(PodView::createdAt).reversed())
-                .flatMap(pod -> pod
-                        .details()
-                        .volume()
-                        .map(name -> view.volumes().volumes().get(name))
-                        .stream())
+                .flatMap(
+                        pod -> pod.volume().map(name -> view.volumes().volumes().get(name)).stream())
                 .filter(volume -> volume.bound() && volume.requestedBytes() > 0)
                 .findFirst();
         boolean syncsAlways = observation.reports().values().stream()
@@ -244,8 +234,8 @@ public final class SpecInForce {
                         syncsAlways ? Storage.Fsync.ALWAYS : Storage.Fsync.EVERY_SECOND,
                         volume.owner().isPresent() ? Storage.WhenDeleted.DELETE : Storage.WhenDeleted.RETAIN,
                         Storage.LONGEST_KEEP))
-                .or(details::storage);
-        return written.withDetails(details.withStorage(storage)
-                .withBackup(details.backup().map(backup -> backup.withRetention(BackupSpec.Retention.FOR_EVER))));
+                .or(written::storage);
+        return written.withStorage(storage)
+                .withBackup(written.backup().map(backup -> backup.withRetention(BackupSpec.Retention.FOR_EVER)));
     }
 }

@@ -169,7 +169,7 @@ final class ClusterStep {
     boolean isWatched() {
         return nodes.isActive()
                 && standalone.isEmpty()
-                && inForce.details().storage().isEmpty()
+                && inForce.storage().isEmpty()
                 && spec.filter(known -> known.replicasPerShard() > 0 && !ServerConfig.forbidsElections(known))
                         .isPresent();
     }

@@ -96,7 +96,7 @@ public final class Rest {
                 && cluster.catalog().tenant().awaited().isEmpty();
         Instant nextPlan = plan.ledger().nextHeartbeat().plus(repeatable ? THREE_HEARTBEATS : Duration.ZERO);
         Instant until = cluster.published()
-                .flatMap(status -> status.details().backup())
+                .flatMap(status -> status.backup())
                 .flatMap(BackupSummary::next)
                 .filter(backup -> backup.isBefore(nextPlan))
                 .orElse(nextPlan);

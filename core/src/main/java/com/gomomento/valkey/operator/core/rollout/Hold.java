@@ -49,7 +49,7 @@ public final class Hold {
     static Optional<AppliedConfig> applied(ClusterDeclaration cluster, Optional<ClusterStatus> published) {
         return published
                 .filter(status -> cluster.formedAt().isPresent() && !status.creating())
-                .flatMap(status -> status.details().config())
+                .flatMap(status -> status.config())
                 .filter(applied -> applied.config().name().equals(cluster.configRef()));
     }
 

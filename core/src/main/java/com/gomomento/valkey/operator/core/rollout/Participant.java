@@ -51,7 +51,7 @@ record Participant(
 
     /** A cluster with a mistyped {@code configRef} keeps its place, because it goes on with its update after the correction. */
     Optional<AppliedConfig> applied() {
-        return wanted.isEmpty() ? status.flatMap(told -> told.details().config()) : Hold.applied(cluster, status);
+        return wanted.isEmpty() ? status.flatMap(told -> told.config()) : Hold.applied(cluster, status);
     }
 
     /** Adds the ValkeyConfigs that the cluster has begun its update with, if it has a place and its references lead nowhere now. */

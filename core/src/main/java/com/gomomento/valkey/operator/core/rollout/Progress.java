@@ -41,7 +41,7 @@ public final class Progress {
                 : SharedConfig.of(cluster.configRef(), catalog);
         if (planned.isEmpty()) {
             // A mistyped reference must not end the hold: its correction would reach all clusters at once.
-            return published.flatMap(status -> status.details().config());
+            return published.flatMap(status -> status.config());
         }
         if (before.isEmpty() || plan.status().state() == ClusterState.ACTIVE) {
             return planned.map(AppliedConfig::done);

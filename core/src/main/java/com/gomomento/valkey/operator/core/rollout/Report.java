@@ -103,7 +103,7 @@ public record Report(
                     name,
                     new Report(
                             entry instanceof Catalog.Usable<Catalog.Config>(Catalog.Config config)
-                                    ? config.details().generation()
+                                    ? config.generation()
                                     : 0,
                             its.getOrDefault(Place.UPDATED, List.of()),
                             its.getOrDefault(Place.UPDATING, List.of()),

@@ -18,11 +18,6 @@ public sealed interface MemberVolume {
      */
     record Empty(Storage storage, boolean owned, Optional<Volume> unwritten) implements MemberVolume {
 
-        /** Creates a volume that needs a new claim. */
-        public Empty(Storage storage, boolean owned) {
-            this(storage, owned, Optional.empty());
-        }
-
         @Override
         public Storage.Fsync fsync() {
             return storage.fsync();

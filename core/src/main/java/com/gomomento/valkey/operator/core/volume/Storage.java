@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.volume;
 
 import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.model.Check;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -12,8 +13,10 @@ import java.util.Optional;
  * @param className the StorageClass; empty for Kubernetes' default
  * @param keepUnused how long a volume without a receipt stays, from 0 to {@link #LONGEST_KEEP}
  */
+@RecordBuilder
 public record Storage(
-        String size, Optional<String> className, Fsync fsync, WhenDeleted whenDeleted, Duration keepUnused) {
+        String size, Optional<String> className, Fsync fsync, WhenDeleted whenDeleted, Duration keepUnused)
+        implements StorageBuilder.With {
 
     /** The default of {@link #keepUnused}. It outlasts a weekend. */
     public static final Duration KEEP_UNUSED = Duration.ofDays(3);
@@ -38,29 +41,9 @@ public record Storage(
         return new Storage(size, Optional.empty(), Fsync.EVERY_SECOND, WhenDeleted.RETAIN, KEEP_UNUSED);
     }
 
-    /** Returns a copy with another size. */
-    public Storage withSize(String other) {
-        return new Storage(other, className, fsync, whenDeleted, keepUnused);
-    }
-
     /** Returns a copy that names this StorageClass. */
     public Storage withClassName(String other) {
-        return new Storage(size, Optional.of(other), fsync, whenDeleted, keepUnused);
-    }
-
-    /** Returns a copy with another {@link #fsync}. */
-    public Storage withFsync(Fsync other) {
-        return new Storage(size, className, other, whenDeleted, keepUnused);
-    }
-
-    /** Returns a copy with another {@link #whenDeleted}. */
-    public Storage withWhenDeleted(WhenDeleted other) {
-        return new Storage(size, className, fsync, other, keepUnused);
-    }
-
-    /** Returns a copy with another {@link #keepUnused}. */
-    public Storage withKeepUnused(Duration other) {
-        return new Storage(size, className, fsync, whenDeleted, other);
+        return withClassName(Optional.of(other));
     }
 
     /** Returns the size in bytes. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -27,7 +28,8 @@ class RenewalTest {
                 files.authorities()
                         .chars()
                         .mapToObj(ca -> certificate(Character.toString(ca)))
-                        .toList());
+                        .toList(),
+                Optional.empty());
     }
 
     private static Examination.Certificate certificate(String pem) {
@@ -61,7 +63,8 @@ class RenewalTest {
                 List.of(certificate(files.certificate()), certificate(large(issuer(files), 0))),
                 Stream.of(files.authorities().split("(?=-----BEGIN)"))
                         .map(RenewalTest::certificate)
-                        .toList());
+                        .toList(),
+                Optional.empty());
         List<Examination.Sound> both = Stream.of("a", "b")
                 .map(own -> examine.apply(new TlsFiles(
                         own,

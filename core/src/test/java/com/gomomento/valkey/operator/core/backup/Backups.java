@@ -17,7 +17,8 @@ public final class Backups {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            60);
+            60,
+            Bootstrap.Source.PASSWORD_KEY);
 
     private Backups() {}
 
@@ -43,7 +44,7 @@ public final class Backups {
         return new BackupStatus(
                 BackupStatus.State.COMPLETED,
                 "",
-                Optional.of(new BackupStatus.Origin(clusterUid, store)),
+                Optional.of(new BackupStatus.Origin(clusterUid, store, List.of())),
                 Optional.of(new BackupStatus.Content(takenAt, 1, 1)),
                 0,
                 Optional.empty(),
@@ -55,7 +56,7 @@ public final class Backups {
         return new BackupStatus(
                 state,
                 "",
-                Optional.of(new BackupStatus.Origin(clusterUid, VOLUME)),
+                Optional.of(new BackupStatus.Origin(clusterUid, VOLUME, List.of())),
                 Optional.empty(),
                 0,
                 Optional.empty(),

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.declare.Catalog.Unusable;
 import com.gomomento.valkey.operator.core.declare.Catalog.Usable;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
@@ -37,7 +38,8 @@ final class Declarations {
     SortedMap<String, String> nodeSelector = new TreeMap<>();
     List<Toleration> tolerations = List.of();
     SortedMap<String, String> podAnnotations = new TreeMap<>();
-    DeclarationDetails details = DeclarationDetails.NONE;
+    Overrides overrides = Overrides.NONE;
+    Optional<PodIds> podIds = Optional.empty();
 
     Declarations() {
         image("valkey-9-1", "docker.io/valkey/valkey:9.1.2", "9.1.2");
@@ -64,9 +66,9 @@ final class Declarations {
     }
 
     /** Changes the further fields of a ValkeyConfig. */
-    Declarations configDetails(String config, UnaryOperator<ConfigDetails> change) {
+    Declarations changeConfig(String config, UnaryOperator<Config> change) {
         Config before = References.config(catalog(), config).orElseThrow();
-        configs.put(config, new Usable<>(before.withDetails(change.apply(before.details()))));
+        configs.put(config, new Usable<>(change.apply(before)));
         return this;
     }
 
@@ -102,7 +104,8 @@ final class Declarations {
                 .nodeSelector(nodeSelector)
                 .tolerations(tolerations)
                 .podAnnotations(podAnnotations)
-                .details(details)
+                .overrides(overrides)
+                .podIds(podIds)
                 .build()
                 .withReach(reach);
     }

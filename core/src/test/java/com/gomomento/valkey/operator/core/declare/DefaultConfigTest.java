@@ -12,12 +12,12 @@ class DefaultConfigTest {
     private final Declarations given = new Declarations().config("newer", "production", "", "", "", Map.of());
 
     private void mark(String config, long createdAt) {
-        given.configDetails(config, details -> details.withDefaultSince(Optional.of(Instant.ofEpochSecond(createdAt))));
+        given.changeConfig(config, before -> before.withDefaultSince(Optional.of(Instant.ofEpochSecond(createdAt))));
     }
 
     private Optional<String> toNote(String noted, Optional<StoredSpec> stored) {
         Map<String, String> annotations = noted.isEmpty() ? Map.of() : Map.of(DefaultConfig.CHOICE, noted);
-        return DefaultConfig.toNote(given.declaration().withRequests(annotations), given.catalog(), stored);
+        return DefaultConfig.toNote(given.declaration().withRequestsAmong(annotations), given.catalog(), stored);
     }
 
     @Test

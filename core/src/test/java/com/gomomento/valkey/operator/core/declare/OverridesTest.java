@@ -20,15 +20,14 @@ class OverridesTest {
     private final Declarations given = new Declarations().directives(Map.of("hz", "10", "timeout", "60"));
 
     private void allow(String config, String cpu, String memory, String... directives) {
-        given.configDetails(
+        given.changeConfig(
                 config,
-                details -> details.withOverrides(
+                before -> before.withOverrides(
                         Optional.of(new AllowedOverrides(some(cpu), some(memory), List.of(directives)))));
     }
 
     private void ask(String cpu, String memory, Map<String, String> directives) {
-        given.details = given.details.withOverrides(
-                new Overrides(some(cpu), some(memory), Optional.empty(), new TreeMap<>(directives)));
+        given.overrides = new Overrides(some(cpu), some(memory), Optional.empty(), new TreeMap<>(directives));
     }
 
     private static Optional<String> some(String text) {
@@ -110,7 +109,7 @@ class OverridesTest {
     @Test
     void cpuWithoutALimitIsAnotherSizeThatPodsAndVolumesRemember() {
         ClusterSpec limited = given.spec();
-        given.configDetails("production", details -> details.withCpuLimit(Optional.of(CpuLimit.NONE)));
+        given.changeConfig("production", before -> before.withCpuLimit(Optional.of(CpuLimit.NONE)));
         ClusterSpec unlimited = given.spec();
 
         assertThat(unlimited.server().resources())
@@ -122,8 +121,8 @@ class OverridesTest {
 
     @Test
     void aClusterLiftsTheLimitOnlyWhereItMayChooseItsCpu() {
-        given.details = given.details.withOverrides(
-                new Overrides(Optional.empty(), Optional.empty(), Optional.of(CpuLimit.NONE), new TreeMap<>()));
+        given.overrides =
+                new Overrides(Optional.empty(), Optional.empty(), Optional.of(CpuLimit.NONE), new TreeMap<>());
         assertThat(given.sentence()).startsWith("spec.resources.cpuLimit is None, but");
 
         allow("production", "1", "");
@@ -134,7 +133,7 @@ class OverridesTest {
     void aClusterThatWaitsForARolloutKeepsItsCpuLimitAndGetsItsOverrides() {
         allow("production", "", "8Gi");
         SharedConfig running = SharedConfig.of("production", given.catalog()).orElseThrow();
-        given.configDetails("production", details -> details.withCpuLimit(Optional.of(CpuLimit.NONE)));
+        given.changeConfig("production", before -> before.withCpuLimit(Optional.of(CpuLimit.NONE)));
         ask("", "2Gi", Map.of());
         assertThat(running.agreesWith(given.catalog())).isFalse();
 
@@ -148,7 +147,7 @@ class OverridesTest {
 
     @Test
     void rootIsRefused() {
-        given.details = given.details.withPodIds(Optional.of(new PodIds(1001, 0, 1001)));
+        given.podIds = Optional.of(new PodIds(1001, 0, 1001));
 
         assertThat(given.sentence()).startsWith("spec.securityContext.runAsGroup is 0, allowed is 1 to");
     }

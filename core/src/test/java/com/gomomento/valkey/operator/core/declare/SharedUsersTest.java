@@ -80,12 +80,12 @@ class SharedUsersTest {
         world.configs.put(
                 config,
                 new Usable<>(new Config(
-                        Optional.of(base).filter(name -> !name.isEmpty()),
-                        Optional.of("valkey-9-1"),
-                        Optional.of("500m"),
-                        Optional.of("1Gi"),
-                        new TreeMap<>(),
-                        acl)));
+                                Optional.of(base).filter(name -> !name.isEmpty()),
+                                Optional.of("valkey-9-1"),
+                                Optional.of("500m"),
+                                Optional.of("1Gi"),
+                                new TreeMap<>())
+                        .withAcl(acl)));
     }
 
     private List<String> usernames() {

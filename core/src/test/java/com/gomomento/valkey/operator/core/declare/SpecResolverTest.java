@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.declare.Catalog.Unusable;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration.Permission;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
@@ -45,7 +46,8 @@ class SpecResolverTest {
                                 new TreeMap<>()),
                         Placement.ANYWHERE,
                         List.of(),
-                        new TreeMap<>()));
+                        new TreeMap<>(),
+                        Endpoint.PLAIN));
     }
 
     @Test

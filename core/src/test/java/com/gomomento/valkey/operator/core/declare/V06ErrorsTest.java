@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Log alerts that were written for v0.6 match these words. */
 class V06ErrorsTest {
     private static Catalog.Config config(Optional<String> base, Optional<String> image, UserDeclaration... users) {
-        return new Catalog.Config(
-                base, image, Optional.empty(), Optional.empty(), new TreeMap<>(), Optional.of(List.of(users)));
+        return new Catalog.Config(base, image, Optional.empty(), Optional.empty(), new TreeMap<>())
+                .withAcl(Optional.of(List.of(users)));
     }
 
     @ParameterizedTest

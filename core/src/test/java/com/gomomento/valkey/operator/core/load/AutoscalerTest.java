@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.observe.Work;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +29,8 @@ class AutoscalerTest {
     private String round(String cpus, double memory) {
         List<ShardLoad> loads = new ArrayList<>();
         Stream.of(cpus.split(" "))
-                .forEach(cpu -> loads.add(new ShardLoad(new ShardId(loads.size()), Double.parseDouble(cpu), memory)));
+                .forEach(cpu -> loads.add(
+                        new ShardLoad(new ShardId(loads.size()), Double.parseDouble(cpu), memory, Work.NONE)));
         now = now.plusSeconds(30);
         return switch (autoscaler.decide(spec, loads, lastScale, Optional.empty(), now)) {
             case Decision.Change change -> "to " + change.shards();

@@ -118,7 +118,8 @@ class ValuesTest {
                         new TreeMap<>()),
                 Placement.ANYWHERE,
                 List.of(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                Endpoint.PLAIN);
     }
 
     @Test

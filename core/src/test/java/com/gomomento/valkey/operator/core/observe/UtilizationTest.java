@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import com.gomomento.valkey.operator.core.model.Role;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -11,10 +12,11 @@ class UtilizationTest {
 
     private static final Instant THEN = Instant.parse("2026-11-30T12:00:00Z");
     private static final LoadSample EARLIER =
-            new LoadSample("run-a", THEN, 5_000_000, 10.0, 500, 2000, 1000, 3, 10_000, 20_000);
+            new LoadSample("run-a", THEN, 5_000_000, 10.0, 500, 2000, 1000, 3, 10_000, 20_000, Role.PRIMARY, 0, 0);
 
     private static LoadSample later(String run, double cpu, long commands, long in, long out, long maxmemory) {
-        return new LoadSample(run, THEN.plusSeconds(31), 35_000_000, cpu, 1500, maxmemory, commands, 7, in, out);
+        return new LoadSample(
+                run, THEN.plusSeconds(31), 35_000_000, cpu, 1500, maxmemory, commands, 7, in, out, Role.PRIMARY, 0, 0);
     }
 
     @Test

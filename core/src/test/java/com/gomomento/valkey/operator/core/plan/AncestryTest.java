@@ -65,13 +65,13 @@ class AncestryTest {
         BackupScene world = new BackupScene(Scene.of(2, 0).withFreshNodes());
         world.note = Optional.of(note());
         world.ask(Optional.empty(), BackupSpec.Retention.FOR_EVER, BackupSpec.OnShardLoss.RESTORE);
-        world.details = world.details.withBootstrap(Optional.of(new Bootstrap.FromFiles(BUCKET, List.of("dump.rdb"))));
+        world.bootstrap = Optional.of(new Bootstrap.FromFiles(BUCKET, List.of("dump.rdb")));
         world.step();
         world.scene = Scene.active(2, 0);
         world.steps(3);
         world.report(MoverReport.Stage.COMPLETED, "");
         world.steps(2);
-        world.details = world.details.withBootstrap(Optional.of(new Bootstrap.FromFiles(BUCKET, List.of("new.rdb"))));
+        world.bootstrap = Optional.of(new Bootstrap.FromFiles(BUCKET, List.of("new.rdb")));
         world.steps(2);
 
         world.scene = Scene.of(2, 0).withFreshNodes();
@@ -99,7 +99,7 @@ class AncestryTest {
         ClusterStatus status = world.steps(2).status();
 
         assertThat(world.note.orElseThrow().ancestry().ancestors()).hasSize(12);
-        assertThat(status.details().backup().orElseThrow().lastBackup()).contains("oldest");
+        assertThat(status.backup().orElseThrow().lastBackup()).contains("oldest");
     }
 
     private static ClusterNote note() {

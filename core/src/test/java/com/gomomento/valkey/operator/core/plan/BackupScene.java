@@ -13,12 +13,12 @@ import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.backup.MoverResources;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.backup.Schedule;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.objects.ClusterNote;
@@ -48,8 +48,10 @@ final class BackupScene {
     /** The note on the ConfigMap. Without one, the adapter gives no view of objects. */
     Optional<ClusterNote> note = Optional.empty();
 
-    DeclarationDetails details = DeclarationDetails.NONE.withBackup(Optional.of(new BackupSpec(
-            STORE, Optional.empty(), BackupSpec.Retention.FOR_EVER, BackupSpec.OnShardLoss.EMPTY, Optional.empty())));
+    Optional<Bootstrap> bootstrap = Optional.empty();
+    MoverResources moverResources = MoverResources.NONE;
+    Optional<BackupSpec> backupSpec = Optional.of(new BackupSpec(
+            STORE, Optional.empty(), BackupSpec.Retention.FOR_EVER, BackupSpec.OnShardLoss.EMPTY, Optional.empty()));
 
     /** The annotations of the ValkeyCluster. */
     final Map<String, String> annotations = new TreeMap<>();
@@ -80,7 +82,8 @@ final class BackupScene {
     /** Returns a new cluster of two shards whose slots have no owners yet. */
     static BackupScene creating(Bootstrap bootstrap) {
         BackupScene world = new BackupScene(Scene.of(2, 0).withFreshNodes());
-        world.details = DeclarationDetails.NONE.withBootstrap(Optional.of(bootstrap));
+        world.bootstrap = Optional.of(bootstrap);
+        world.backupSpec = Optional.empty();
         return world;
     }
 
@@ -105,7 +108,7 @@ final class BackupScene {
     }
 
     void ask(Optional<Schedule> schedule, BackupSpec.Retention retention, BackupSpec.OnShardLoss onLoss) {
-        details = details.withBackup(Optional.of(new BackupSpec(STORE, schedule, retention, onLoss, Optional.empty())));
+        backupSpec = Optional.of(new BackupSpec(STORE, schedule, retention, onLoss, Optional.empty()));
     }
 
     /** Lets the API server refuse an action for the time being. */
@@ -132,7 +135,12 @@ final class BackupScene {
     /** Plans, publishes, and carries out the writes for backups. */
     Plan step() {
         Scene.Input input = scene.input();
-        ClusterDeclaration declaration = input.declaration().withDetails(details).withRequests(annotations).toBuilder()
+        ClusterDeclaration declaration = input.declaration()
+                .withBackup(backupSpec)
+                .withBootstrap(bootstrap)
+                .withMoverResources(moverResources)
+                .withRequestsAmong(annotations)
+                .with()
                 .deleting(heldByFinalizer)
                 .build();
         Observation seen = input.observation();
@@ -215,7 +223,7 @@ final class BackupScene {
     }
 
     Fill fill() {
-        return published.orElseThrow().details().fill().orElseThrow();
+        return published.orElseThrow().fill().orElseThrow();
     }
 
     private Optional<Backup> requested() {

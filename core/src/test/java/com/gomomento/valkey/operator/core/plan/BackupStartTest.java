@@ -10,7 +10,6 @@ import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
@@ -18,6 +17,7 @@ import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** When a backup may begin, and what its mover is told. */
@@ -45,7 +45,8 @@ class BackupStartTest {
 
         world.step();
 
-        assertThat(world.status("one").origin()).contains(new BackupStatus.Origin(world.scene.uid, BackupScene.STORE));
+        assertThat(world.status("one").origin())
+                .contains(new BackupStatus.Origin(world.scene.uid, BackupScene.STORE, List.of()));
         assertThat(world.status("one").message()).isEqualTo("starting the mover");
         assertThat(world.movers).isEmpty();
     }
@@ -68,7 +69,7 @@ class BackupStartTest {
 
     @Test
     void aBackupWaitsForAStore() {
-        world.details = DeclarationDetails.NONE;
+        world.backupSpec = Optional.empty();
 
         assertWaits(world, "the ValkeyCluster has spec.backup.store");
     }

@@ -39,7 +39,7 @@ class BackupTest {
 
         world.report(MoverReport.Stage.COMPLETED, "");
         Plan plan = world.steps(2);
-        assertThat(plan.status().details().backup().orElseThrow().lastBackup()).contains("one");
+        assertThat(plan.status().backup().orElseThrow().lastBackup()).contains("one");
         assertThat(plan.status().message()).doesNotContain("backup");
         assertThat(world.movers).isEmpty();
     }
@@ -130,20 +130,17 @@ class BackupTest {
                     BackupSpec.OnShardLoss.EMPTY);
             Instant loss = Scene.NOW.minus(Duration.ofHours(random.nextInt(30)));
             ClusterStatus active = drawn.step().status();
-            drawn.published = Optional.of(new ClusterStatus(
-                    active.state(),
-                    "",
-                    1,
-                    active.conditions(),
-                    1,
-                    active.nodes(),
-                    1,
-                    1,
-                    SlotSet.COUNT,
-                    active.version(),
-                    "",
-                    StatusDetails.NONE.withBackup(Optional.of(new BackupSummary(
-                            Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(loss))))));
+            drawn.published = Optional.of(ClusterStatus.builder(active.state(), 1)
+                    .conditions(active.conditions())
+                    .shards(1)
+                    .nodes(active.nodes())
+                    .readyNodes(1)
+                    .desiredNodes(1)
+                    .slotsAssigned(SlotSet.COUNT)
+                    .version(active.version())
+                    .backup(Optional.of(
+                            new BackupSummary(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(loss))))
+                    .build());
             for (int hours = 1 + random.nextInt(5); hours < 24; hours += 1 + random.nextInt(4)) {
                 Instant at = Scene.NOW.minus(Duration.ofHours(hours));
                 drawn.add(

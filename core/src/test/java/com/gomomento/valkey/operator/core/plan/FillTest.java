@@ -7,7 +7,6 @@ import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.Backups;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.scene.Scene;
@@ -57,7 +56,7 @@ class FillTest {
                 .isEqualTo("restoring backup old is not possible: the data does not fit");
         assertThat(world.movers).isEmpty();
 
-        world.details = world.details.withBootstrap(Optional.of(new Bootstrap.FromStore(BackupScene.STORE, "other")));
+        world.bootstrap = Optional.of(new Bootstrap.FromStore(BackupScene.STORE, "other"));
 
         assertThat(world.steps(4).status().state()).isEqualTo(ClusterState.CREATING);
         assertThat(world.movers).hasSize(1);
@@ -66,7 +65,7 @@ class FillTest {
     @Test
     void removingTheBootstrapOpensNothing() {
         BackupScene world = BackupScene.copying(OLD);
-        world.details = DeclarationDetails.NONE;
+        world.bootstrap = Optional.empty();
 
         assertThat(world.steps(3).status().message()).contains("spec.bootstrap was removed");
         assertThat(world.fill().closes(Scene.shard(0))).isTrue();
@@ -114,7 +113,8 @@ class FillTest {
     @Test
     void aCutOverThatKeepsFailingIsTriedLessAndLessOften() {
         BackupScene world = BackupScene.copying(OLD);
-        world.details = DeclarationDetails.NONE.withBootstrap(Optional.of(new Bootstrap.Import(Backups.REDIS, true)));
+        world.bootstrap = Optional.of(new Bootstrap.Import(Backups.REDIS, true));
+        world.backupSpec = Optional.empty();
         for (int i = 0; i < 3; i++) {
             world.steps(15);
             world.report(MoverReport.Stage.CUTTING_OVER, "");

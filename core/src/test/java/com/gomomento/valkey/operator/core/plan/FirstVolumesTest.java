@@ -48,7 +48,7 @@ class FirstVolumesTest {
     private void takeVolume(SceneNode node) {
         scene.nodes.forEach(any -> any.tells.put(VolumeDirectives.FSYNC, "always"));
         world.volumes.remove(VolumeScene.volumeOf(node));
-        node.details = node.details.withVolume(Optional.empty());
+        node.volume = Optional.empty();
         node.appendOnlyFile = Optional.empty();
     }
 }

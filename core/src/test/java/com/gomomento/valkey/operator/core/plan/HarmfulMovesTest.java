@@ -120,13 +120,7 @@ class HarmfulMovesTest {
     void theBackupsFromBeforeMissingKeysAreKept() {
         refuse(MoveHarm.missing(3, 40, source.name, target.name));
 
-        assertThat(new BackupScene(scene)
-                        .step()
-                        .status()
-                        .details()
-                        .backup()
-                        .orElseThrow()
-                        .lastLoss())
+        assertThat(new BackupScene(scene).step().status().backup().orElseThrow().lastLoss())
                 .isPresent();
     }
 

@@ -42,8 +42,9 @@ class ImportTest {
 
     private static BackupScene importingFrom(String address) {
         Optional<String> none = Optional.empty();
-        return BackupScene.creating(
-                new Bootstrap.Import(new Bootstrap.Source(address, false, none, none, none, none, none, 60), false));
+        return BackupScene.creating(new Bootstrap.Import(
+                new Bootstrap.Source(address, false, none, none, none, none, none, 60, Bootstrap.Source.PASSWORD_KEY),
+                false));
     }
 
     /** Each attempt empties the cluster first, and would then find that both sides have the same keys. */
@@ -155,7 +156,7 @@ class ImportTest {
 
     @Test
     void aRestoreInPlaceOfTheImportGetsAnotherMoverAndTheNextAttempt() {
-        world.details = world.details.withBootstrap(Optional.of(new Bootstrap.FromStore(BackupScene.STORE, "old")));
+        world.bootstrap = Optional.of(new Bootstrap.FromStore(BackupScene.STORE, "old"));
 
         world.steps(4);
 
@@ -165,6 +166,6 @@ class ImportTest {
     }
 
     private void cutOver(boolean asked) {
-        world.details = world.details.withBootstrap(Optional.of(new Bootstrap.Import(Backups.REDIS, asked)));
+        world.bootstrap = Optional.of(new Bootstrap.Import(Backups.REDIS, asked));
     }
 }

@@ -30,7 +30,7 @@ class KeptVolumesTest {
     void itGoesAfterThreeDays() {
         leave("old", Finding.INCONCLUSIVE);
         Instant end = scene.now.plusSeconds(1).plus(Duration.ofDays(3));
-        assertThat(world.step().status().details().unusedVolumes())
+        assertThat(world.step().status().unusedVolumes())
                 .containsExactly(
                         new UnusedVolume("old", Scene.shard(0), UnusedVolume.Writes.UNKNOWN, Optional.of(end)));
 

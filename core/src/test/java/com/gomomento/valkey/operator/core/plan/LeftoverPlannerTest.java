@@ -46,7 +46,7 @@ class LeftoverPlannerTest {
         createdAt = NOW;
         assertThat(next()).isEmpty();
 
-        cluster = cluster.withRequests(Map.of(ClusterNote.ANNOTATION, "name=other uid=old served=true"));
+        cluster = cluster.withRequestsAmong(Map.of(ClusterNote.ANNOTATION, "name=other uid=old served=true"));
         assertThat(next()).isEmpty();
     }
 
@@ -130,7 +130,7 @@ class LeftoverPlannerTest {
     void aBootstrapIsRepeatedOnlyIfItHadNotFinishedOrHasAnotherSource() {
         bootstrap("first");
         ObjectView view = view();
-        cluster = cluster.withRequests(Map.of(
+        cluster = cluster.withRequestsAmong(Map.of(
                 ClusterNote.ANNOTATION,
                 ClusterNote.of(cluster, view, true).text().replace("uid=new", "uid=old")));
         assertThat(actions()).containsExactly(new ObjectAction.Resume(true, Optional.empty()));
@@ -156,16 +156,15 @@ class LeftoverPlannerTest {
     }
 
     private void note(String words) {
-        cluster = cluster.withRequests(Map.of(ClusterNote.ANNOTATION, "name=orders uid=old " + words));
+        cluster = cluster.withRequestsAmong(Map.of(ClusterNote.ANNOTATION, "name=orders uid=old " + words));
     }
 
     private void bootstrap(String backup) {
-        cluster = cluster.withDetails(
-                cluster.details().withBootstrap(Optional.of(new Bootstrap.FromBackup(backup, Optional.empty()))));
+        cluster = cluster.withBootstrap(Optional.of(new Bootstrap.FromBackup(backup, Optional.empty())));
     }
 
     private void storage() {
-        cluster = cluster.withDetails(cluster.details().withStorage(Optional.of(Storage.of("1Gi"))));
+        cluster = cluster.withStorage(Optional.of(Storage.of("1Gi")));
     }
 
     private void pod(String name, Phase phase, Source source, boolean volume) {

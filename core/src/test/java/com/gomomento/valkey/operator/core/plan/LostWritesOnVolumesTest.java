@@ -134,7 +134,7 @@ class LostWritesOnVolumesTest {
         Plan plan = world.step();
 
         assertThat(deletedVolumes(plan)).containsExactly(volumeOf(replica));
-        assertThat(plan.status().details().unusedVolumes()).isEmpty();
+        assertThat(plan.status().unusedVolumes()).isEmpty();
     }
 
     /** Kubernetes may have refused every note. */
@@ -253,7 +253,7 @@ class LostWritesOnVolumesTest {
         Plan paused = world.step();
         assertThat(only(VolumeAction.Read.class, paused)).isEmpty();
         assertThat(VolumeScene.advice(paused)).isEmpty();
-        assertThat(paused.status().details().unusedVolumes())
+        assertThat(paused.status().unusedVolumes())
                 .contains(new UnusedVolume(
                         volumeOf(primary),
                         Scene.shard(0),

@@ -47,7 +47,7 @@ class ModulesTest {
     private Plan plan() {
         Scene.Input input = scene.input();
         Plan plan = Planner.plan(
-                input.declaration().withRequests(Map.of(ModuleDrops.ANNOTATION, allowed)),
+                input.declaration().withRequestsAmong(Map.of(ModuleDrops.ANNOTATION, allowed)),
                 input.resolution(),
                 input.observation(),
                 input.published(),
@@ -157,8 +157,8 @@ class ModulesTest {
         wish("");
         scene.nodes.clear();
         ClusterDeclaration cache = scene.declaration();
-        ClusterDeclaration durable = cache.withDetails(
-                cache.details().withStorage(Optional.of(Storage.of("1Gi").withFsync(Storage.Fsync.ALWAYS))));
+        ClusterDeclaration durable =
+                cache.withStorage(Optional.of(Storage.of("1Gi").withFsync(Storage.Fsync.ALWAYS)));
 
         assertThat(ModuleDrops.refusal(scene.spec(), durable, scene.observation(), before))
                 .isPresent();

@@ -19,7 +19,7 @@ class NodeLossTest {
 
     private static SceneNode lose(SceneNode node) {
         node.answers = false;
-        node.details = node.details.withNodeSilence(Duration.ofSeconds(4));
+        node.nodeSilence = Optional.of(Duration.ofSeconds(4));
         node.mates().forEach(mate -> mate.pingOverdueSeconds = 3);
         return node;
     }

@@ -156,20 +156,16 @@ class OutOfMemoryTest {
         killed(victim, KILLED_AT);
         String kill = "at " + KILLED_AT + ", the kernel ended " + victim.name;
         String loss = "some keys are gone; confirm with " + Markers.PREFIX + "acknowledge-data-loss=17";
-        ClusterStatus then = new ClusterStatus(
-                ClusterState.ACTIVE,
-                "",
-                1,
-                List.of(
+        ClusterStatus then = ClusterStatus.builder(ClusterState.ACTIVE, 1)
+                .conditions(List.of(
                         new ClusterStatus.Condition("OutOfMemory", true, "NodeKilled", kill + "; buy memory"),
-                        new ClusterStatus.Condition("DataLost", true, "NoCopyLeft", loss)),
-                3,
-                List.of(),
-                6,
-                6,
-                16_384,
-                Optional.empty(),
-                "cache:6379");
+                        new ClusterStatus.Condition("DataLost", true, "NoCopyLeft", loss)))
+                .shards(3)
+                .readyNodes(6)
+                .desiredNodes(6)
+                .slotsAssigned(16_384)
+                .endpoint("cache:6379")
+                .build();
 
         ClusterStatus now = scene.plan(then).status();
         assertThat(told(now, "OutOfMemory")).contains(kill + ADVICE);

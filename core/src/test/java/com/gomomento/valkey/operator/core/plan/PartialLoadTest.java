@@ -138,7 +138,7 @@ class PartialLoadTest {
     void aServerWithoutMaxmemoryJoinsWithAnyAmountOfDataAndGetsNone() {
         SceneNode started = loadWith("volatile-lru", 800 * MIB);
         started.maxBytes = 0;
-        started.details = started.details.withLimits(new PodView.Limits(1000, 400 * MIB));
+        started.limits = Optional.of(new PodView.Limits(1000, 400 * MIB));
         assertThat(released(world.step())).containsExactly(started.name);
 
         started.tells.put(POLICY, "noeviction");
@@ -164,7 +164,7 @@ class PartialLoadTest {
     void aRaisedMemoryLimitRaisesMaxmemoryTogetherWithThePolicy() {
         SceneNode started = loadWith("volatile-lru", 80 * MIB);
         started.tells.put(POLICY, "noeviction");
-        started.details = started.details.withLimits(new PodView.Limits(1000, 400 * MIB));
+        started.limits = Optional.of(new PodView.Limits(1000, 400 * MIB));
 
         assertThat(changes(started, world.step()))
                 .containsEntry(POLICY, "volatile-lru")

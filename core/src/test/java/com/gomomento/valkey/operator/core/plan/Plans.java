@@ -117,18 +117,17 @@ public final class Plans {
 
     /** The same status with other conditions. */
     static ClusterStatus withConditions(ClusterStatus status, List<ClusterStatus.Condition> conditions) {
-        return new ClusterStatus(
-                status.state(),
-                status.message(),
-                status.observedGeneration(),
-                conditions,
-                status.shards(),
-                status.nodes(),
-                status.readyNodes(),
-                status.desiredNodes(),
-                status.slotsAssigned(),
-                status.version(),
-                status.endpoint());
+        return ClusterStatus.builder(status.state(), status.observedGeneration())
+                .message(status.message())
+                .conditions(conditions)
+                .shards(status.shards())
+                .nodes(status.nodes())
+                .readyNodes(status.readyNodes())
+                .desiredNodes(status.desiredNodes())
+                .slotsAssigned(status.slotsAssigned())
+                .version(status.version())
+                .endpoint(status.endpoint())
+                .build();
     }
 
     /** A live server says that it moves these slots key by key. */

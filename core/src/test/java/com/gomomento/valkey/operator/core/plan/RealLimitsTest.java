@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.core.model.Resources;
-import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import com.gomomento.valkey.operator.core.observe.PodView.Sizing;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
@@ -43,7 +42,7 @@ class RealLimitsTest {
 
     /** As before Kubernetes 1.33: only the pod's spec has the limit. */
     private static void admit(long mebibytes, SceneNode... nodes) {
-        Stream.of(nodes).forEach(node -> node.details = PodDetails.NONE.withLimits(new Limits(1000, mebibytes * MIB)));
+        Stream.of(nodes).forEach(node -> node.limits = Optional.of(new Limits(1000, mebibytes * MIB)));
     }
 
     private static void resize(long mebibytes, SceneNode... nodes) {
@@ -255,7 +254,7 @@ class RealLimitsTest {
     void whatAdmissionGaveANewPodIsNotSetBack() {
         make();
         resize(80, primary);
-        primary.details = PodDetails.NONE.withAsCreated(true);
+        primary.asCreated = true;
 
         assertThat(settle()).allMatch(plan -> actions(plan, ResizePod.class).isEmpty());
         assertThat(primary.maxBytes).isEqualTo(share(80));
@@ -280,7 +279,7 @@ class RealLimitsTest {
     void afterAFullSyncAPodHasTheSizeThatAdmissionGaveIt() {
         make();
         resize(80, primary, replica);
-        scene.nodes.forEach(node -> node.details = PodDetails.NONE.withAsCreated(true));
+        scene.nodes.forEach(node -> node.asCreated = true);
         newReplica();
         primary.usedBytes = 55 * MIB;
         primary.keptBytes = 20 * MIB;

@@ -62,8 +62,7 @@ class RecoveryTest {
         assertThat(starts(plan)).isEmpty();
         assertThat(only(KubernetesAction.CreateMember.class, plan))
                 .singleElement()
-                .satisfies(member ->
-                        assertThat(member.details().volume().orElseThrow()).isInstanceOf(MemberVolume.Empty.class));
+                .satisfies(member -> assertThat(member.volume().orElseThrow()).isInstanceOf(MemberVolume.Empty.class));
     }
 
     @Test

@@ -141,7 +141,7 @@ class RefillTest {
         taken("nightly", 7);
         world.onShardLoss(BackupSpec.OnShardLoss.EMPTY);
 
-        assertThat(loseAShard().status().details().fill()).isEmpty();
+        assertThat(loseAShard().status().fill()).isEmpty();
         assertThat(world.movers).isEmpty();
     }
 

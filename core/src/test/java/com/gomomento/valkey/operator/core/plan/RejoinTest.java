@@ -93,7 +93,7 @@ class RejoinTest {
         Plan plan = world.step();
 
         assertThat(created(plan).name()).isEqualTo(member.name());
-        assertThat(created(plan).details().volume()).isEqualTo(member.details().volume());
+        assertThat(created(plan).volume()).isEqualTo(member.volume());
         assertThat(released(plan)).isEmpty();
     }
 

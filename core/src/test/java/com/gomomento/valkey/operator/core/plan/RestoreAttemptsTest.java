@@ -217,8 +217,7 @@ class RestoreAttemptsTest {
 
     @Test
     void moreMemoryForTheMoverRepeatsARefusedRestore() {
-        assertRepeatedAfter(() -> world.details =
-                world.details.withMoverResources(new MoverResources(Optional.empty(), Optional.of("2Gi"))));
+        assertRepeatedAfter(() -> world.moverResources = new MoverResources(Optional.empty(), Optional.of("2Gi")));
     }
 
     @Test

@@ -6,8 +6,8 @@ import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest.State;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Until a restore has deleted a key, the user can withdraw it, and it gives up by itself (invariant S34). */
@@ -79,7 +79,7 @@ class RestoreCalledOffTest extends RestoreRequestFixture {
         close("nightly");
         world.annotations.clear();
         world.backups.clear();
-        world.details = DeclarationDetails.NONE;
+        world.backupSpec = Optional.empty();
         world.report(Stage.FAILED, "the mover was killed");
         world.steps(10);
 

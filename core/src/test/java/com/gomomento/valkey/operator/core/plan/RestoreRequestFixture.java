@@ -50,7 +50,7 @@ abstract class RestoreRequestFixture {
         assertThat(request().state()).isEqualTo(State.FAILED);
         assertThat(request().message()).contains("nothing was changed", words);
         assertThat(status().state()).isEqualTo(ClusterState.ACTIVE);
-        assertThat(status().details().fill()).isEmpty();
+        assertThat(status().fill()).isEmpty();
         assertThat(world.movers).isEmpty();
     }
 
@@ -63,7 +63,7 @@ abstract class RestoreRequestFixture {
     }
 
     RestoreRequest request() {
-        return status().details().restoreRequest().orElseThrow();
+        return status().restoreRequest().orElseThrow();
     }
 
     ClusterStatus status() {

@@ -14,7 +14,6 @@ import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest.State;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -174,7 +173,7 @@ class RestoreRequestTest extends RestoreRequestFixture {
 
     @Test
     void aClusterWithoutAStoreIsNotRestored() {
-        world.details = DeclarationDetails.NONE;
+        world.backupSpec = Optional.empty();
         ask("nightly");
 
         assertFails("set spec.backup.store");
@@ -261,7 +260,7 @@ class RestoreRequestTest extends RestoreRequestFixture {
                 BackupSpec.OnShardLoss.RESTORE);
         finishMover();
 
-        assertThat(status().details().backup().orElseThrow().lastBackup()).contains("nightly");
+        assertThat(status().backup().orElseThrow().lastBackup()).contains("nightly");
         assertThat(world.note.orElseThrow().ancestry().replacedAt()).isPresent();
         assertThat(world.backups).hasSize(3).allMatch(Backup::isGood);
     }

@@ -8,7 +8,6 @@ import com.gomomento.valkey.operator.core.backup.Backups;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.objects.ClusterNote;
 import com.gomomento.valkey.operator.core.scene.Scene;
@@ -119,7 +118,7 @@ class RestoreSourceTest {
         world.step();
         assertThat(world.fill().isBootstrapping()).isTrue();
 
-        world.details = DeclarationDetails.NONE;
+        world.backupSpec = Optional.empty();
 
         assertThat(world.steps(2).status().unfinishedFill()).isEmpty();
     }

@@ -240,7 +240,7 @@ class RetentionTest {
     @Test
     void filesAreDeletedWithTheCredentialsThatTheSpecNowHasForTheirBucket() {
         addExpired(Backups.bucket("revoked"));
-        world.details = world.details.withBackup(Optional.of(BackupSpec.of(Backups.bucket("renewed"))));
+        world.backupSpec = Optional.of(BackupSpec.of(Backups.bucket("renewed")));
 
         world.step();
 
@@ -287,8 +287,7 @@ class RetentionTest {
     }
 
     private void retain(BackupSpec.Retention retention) {
-        world.details = world.details.withBackup(
-                Optional.of(BackupSpec.of(BackupScene.STORE).withRetention(retention)));
+        world.backupSpec = Optional.of(BackupSpec.of(BackupScene.STORE).withRetention(retention));
     }
 
     private List<String> goodAfterAStep() {

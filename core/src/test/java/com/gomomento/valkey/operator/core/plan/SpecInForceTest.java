@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.BackupSpec.OnShardLoss;
 import com.gomomento.valkey.operator.core.backup.Backups;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.scene.Scene;
@@ -53,15 +52,9 @@ class SpecInForceTest {
 
         assertThat(only(KubernetesAction.CreateMember.class, plan))
                 .singleElement()
-                .satisfies(member ->
-                        assertThat(member.details().volume().orElseThrow()).isInstanceOf(MemberVolume.Empty.class));
+                .satisfies(member -> assertThat(member.volume().orElseThrow()).isInstanceOf(MemberVolume.Empty.class));
         assertThat(plan.status().observedGeneration()).isEqualTo(2);
-        assertThat(plan.status()
-                        .details()
-                        .specInForce()
-                        .orElseThrow()
-                        .declaration()
-                        .generation())
+        assertThat(plan.status().specInForce().orElseThrow().declaration().generation())
                 .isEqualTo(1);
     }
 
@@ -110,7 +103,7 @@ class SpecInForceTest {
 
         assertThat(only(KubernetesAction.CreateMember.class, step()))
                 .singleElement()
-                .satisfies(member -> assertThat(member.details().volume()).isEmpty());
+                .satisfies(member -> assertThat(member.volume()).isEmpty());
     }
 
     @Test
@@ -152,13 +145,13 @@ class SpecInForceTest {
         }
 
         SpecInForce chosen = SpecInForce.of(
-                scene.declaration().withDetails(DeclarationDetails.NONE.withBackup(world.backup)),
+                scene.declaration().withBackup(world.backup),
                 scene.input().resolution(),
                 scene.observation(),
                 scene.told,
                 Ledger.EMPTY);
 
-        assertThat(chosen.declaration().details().backup()).isEqualTo(backup(inForce, BackupSpec.Retention.FOR_EVER));
+        assertThat(chosen.declaration().backup()).isEqualTo(backup(inForce, BackupSpec.Retention.FOR_EVER));
     }
 
     private static Optional<BackupSpec> backup(OnShardLoss choice, BackupSpec.Retention retention) {
@@ -170,6 +163,6 @@ class SpecInForceTest {
         scene.generation++;
         scene.podAnnotations.put("large", "x".repeat(200_000));
 
-        assertThat(step().status().details().specInForce()).isEmpty();
+        assertThat(step().status().specInForce()).isEmpty();
     }
 }

@@ -77,11 +77,11 @@ record StartingPods(VolumeScene world) {
         node.image = member.spec().server().image();
         node.template = Optional.of(member.template().hex());
         node.annotations = Optional.of(member.annotations());
-        node.details = node.details.withVolume(Optional.of(startOf(member).volume()));
+        node.volume = Optional.of(startOf(member).volume());
         return node;
     }
 
     private static Start startOf(KubernetesAction.CreateMember member) {
-        return ((MemberVolume.Old) member.details().volume().orElseThrow()).start();
+        return ((MemberVolume.Old) member.volume().orElseThrow()).start();
     }
 }

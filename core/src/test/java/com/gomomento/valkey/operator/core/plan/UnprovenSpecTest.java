@@ -130,7 +130,7 @@ class UnprovenSpecTest {
             assertThat(actions(plan, CreateMember.class))
                     .isNotEmpty()
                     .allMatch(made -> made.template().hex().equals(earlier));
-            assertThat(plan.status().details().specInForce()).contains(stored());
+            assertThat(plan.status().specInForce()).contains(stored());
         }
 
         @Test

@@ -10,7 +10,6 @@ import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
-import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.Finding;
@@ -135,8 +134,7 @@ class UnusedVolumesTest {
         world.onShardLoss(BackupSpec.OnShardLoss.RESTORE);
         world.note(replica, Role.PRIMARY, 9, primary.slots);
 
-        assertThat(world.step().status().details().backup().orElseThrow().lastLoss())
-                .isPresent();
+        assertThat(world.step().status().backup().orElseThrow().lastLoss()).isPresent();
     }
 
     @Test
@@ -177,7 +175,7 @@ class UnusedVolumesTest {
         empty.epoch = old.epoch - 1;
         lost.giveVolume(empty);
 
-        assertThat(lost.step().status().details().unusedVolumes())
+        assertThat(lost.step().status().unusedVolumes())
                 .singleElement()
                 .matches(line -> line.expiresAt().isPresent());
     }
@@ -207,14 +205,14 @@ class UnusedVolumesTest {
                 .isEmpty();
 
         taker.appendOnlyFile = Optional.of(VolumeScene.WRITTEN);
-        PodDetails withVolume = taker.details;
-        taker.details = PodDetails.NONE;
+        Optional<String> claim = taker.volume;
+        taker.volume = Optional.empty();
         scene.node(1, 1).appendOnlyFile = Optional.of(VolumeScene.REWRITING);
         assertThat(deletedVolumes(world.step()))
                 .as("the taker has no volume yet")
                 .isEmpty();
 
-        taker.details = withVolume;
+        taker.volume = claim;
         Plans.open(primary, new OpenSlot(1, true, taker.id));
         assertThat(deletedVolumes(world.step())).as("slots move").isEmpty();
 
@@ -272,14 +270,14 @@ class UnusedVolumesTest {
 
     @Test
     void theVolumesStayWhenStorageIsRemoved() {
-        scene.nodes.forEach(node -> node.details = PodDetails.NONE);
+        scene.nodes.forEach(node -> node.volume = Optional.empty());
         scene.nodes.forEach(world::retire);
         world.storage = Optional.empty();
 
         Plan plan = world.step();
 
         assertThat(deletedVolumes(plan)).isEmpty();
-        assertThat(plan.status().details().unusedVolumes())
+        assertThat(plan.status().unusedVolumes())
                 .hasSize(6)
                 .allMatch(line -> line.expiresAt().isEmpty());
         assertThat(advice(plan)).containsOnlyOnce("the cluster has no spec.storage any more");
@@ -287,7 +285,7 @@ class UnusedVolumesTest {
 
     @Test
     void whileThePrimaryHasNoVolumeAnOldCopyStaysUntilAReplicaHasTheDataOnItsDisk() {
-        primary.details = PodDetails.NONE;
+        primary.volume = Optional.empty();
         world.retire(primary);
         replica.appendOnlyFile = Optional.of(VolumeScene.REWRITING);
         assertThat(deletedVolumes(world.step())).isEmpty();
@@ -304,7 +302,7 @@ class UnusedVolumesTest {
     @Test
     void whileThePrimaryHasNoVolumeAReplicasVolumeGoesOnlyIfItNeverHadTheData() {
         dropReplicas();
-        primary.details = PodDetails.NONE;
+        primary.volume = Optional.empty();
         assertThat(deletedVolumes(world.step())).doesNotContain(volumeOf(replica));
 
         world.change(replica, volume -> volume.notes.remove(VolumeNotes.COMPLETE));

@@ -7,7 +7,6 @@ import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Endpoint;
@@ -92,7 +91,7 @@ final class VolumeScene {
     }
 
     void giveVolume(SceneNode node) {
-        node.details = node.details.withVolume(Optional.of(volumeOf(node)));
+        node.volume = Optional.of(volumeOf(node));
         node.appendOnlyFile = Optional.of(WRITTEN);
         node.tells.put(VolumeDirectives.FSYNC, "everysec");
         volumes.put(
@@ -172,12 +171,11 @@ final class VolumeScene {
         }
         Plan plan = Planner.plan(
                 input.declaration()
-                        .withDetails(DeclarationDetails.NONE
-                                .withStorage(storage)
-                                .withReach(reach)
-                                .withBackup(backup)
-                                .withBootstrap(bootstrap))
-                        .withRequests(requests),
+                        .withStorage(storage)
+                        .withReach(reach)
+                        .withBackup(backup)
+                        .withBootstrap(bootstrap)
+                        .withRequestsAmong(requests),
                 scene.unusable.isPresent() ? input.resolution() : new Resolution.Resolved(spec()),
                 new Observation(view, seen.reports(), access),
                 input.published(),
@@ -227,7 +225,7 @@ final class VolumeScene {
     /** Returns how the new members of a plan start on old volumes, by shard. */
     static List<Start> starts(Plan plan) {
         return only(KubernetesAction.CreateMember.class, plan).stream()
-                .flatMap(member -> member.details().volume().stream())
+                .flatMap(member -> member.volume().stream())
                 .flatMap(volume -> volume instanceof MemberVolume.Old old ? Stream.of(old.start()) : Stream.empty())
                 .toList();
     }

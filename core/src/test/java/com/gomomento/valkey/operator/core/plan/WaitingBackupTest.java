@@ -9,7 +9,6 @@ import com.gomomento.valkey.operator.core.backup.Backups;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import java.time.Duration;
 import java.util.List;
@@ -71,7 +70,7 @@ class WaitingBackupTest {
     @Test
     void aBackupWithoutAStoreHoldsNothingUp() {
         refusedBeforeAnUpdate(false);
-        world.details = DeclarationDetails.NONE;
+        world.backupSpec = Optional.empty();
 
         // The first step stores the spec without a store.
         assertThat(created(world.steps(2))).hasSize(1);
@@ -94,7 +93,7 @@ class WaitingBackupTest {
         world.report(MoverReport.Stage.STARTING, "persistentvolumeclaim not found");
         world.step();
 
-        world.details = world.details.withBackup(Optional.of(BackupSpec.of(Backups.bucket("s3"))));
+        world.backupSpec = Optional.of(BackupSpec.of(Backups.bucket("s3")));
         world.steps(5);
 
         assertThat(world.job(MoverTask.Take.class).store()).isEqualTo(Backups.bucket("s3"));

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
@@ -40,18 +39,17 @@ class LossTest extends StepFixture {
     }
 
     private static ClusterStatus telling(ClusterStatus status, String loss) {
-        return new ClusterStatus(
-                status.state(),
-                status.message(),
-                status.observedGeneration(),
-                List.of(new ClusterStatus.Condition("DataLost", true, "NoCopyLeft", loss)),
-                status.shards(),
-                status.nodes(),
-                status.readyNodes(),
-                status.desiredNodes(),
-                status.slotsAssigned(),
-                status.version(),
-                status.endpoint());
+        return ClusterStatus.builder(status.state(), status.observedGeneration())
+                .message(status.message())
+                .conditions(List.of(new ClusterStatus.Condition("DataLost", true, "NoCopyLeft", loss)))
+                .shards(status.shards())
+                .nodes(status.nodes())
+                .readyNodes(status.readyNodes())
+                .desiredNodes(status.desiredNodes())
+                .slotsAssigned(status.slotsAssigned())
+                .version(status.version())
+                .endpoint(status.endpoint())
+                .build();
     }
 
     /** Once the slots are claimed, nothing shows any more that there was data. */
@@ -128,7 +126,7 @@ class LossTest extends StepFixture {
     private KubernetesPort.Present withStorage(UnaryOperator<KubernetesView> change) {
         KubernetesPort.Present plain = present(false);
         return new KubernetesPort.Present(
-                plain.declaration().withDetails(DeclarationDetails.NONE.withStorage(Optional.of(Storage.of("1Gi")))),
+                plain.declaration().withStorage(Optional.of(Storage.of("1Gi"))),
                 plain.catalog(),
                 change.apply(plain.view()),
                 plain.published());

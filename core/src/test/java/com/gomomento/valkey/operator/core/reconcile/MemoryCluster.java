@@ -100,7 +100,7 @@ public final class MemoryCluster implements KubernetesPort, ValkeyPort {
                 .paused(scene.paused)
                 .rotation(rotation)
                 .build()
-                .withRequests(annotations);
+                .withRequestsAmong(annotations);
     }
 
     public Catalog catalog() {

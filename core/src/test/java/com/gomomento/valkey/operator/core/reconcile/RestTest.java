@@ -353,21 +353,10 @@ class RestTest implements KubernetesPort, ValkeyPort {
     }
 
     private ClusterStatus withBackup(ClusterStatus status) {
-        return new ClusterStatus(
-                status.state(),
-                status.message(),
-                status.observedGeneration(),
-                status.conditions(),
-                status.shards(),
-                status.nodes(),
-                status.readyNodes(),
-                status.desiredNodes(),
-                status.slotsAssigned(),
-                status.version(),
-                status.endpoint(),
-                status.details()
-                        .withBackup(nextBackup.map(_ ->
-                                new BackupSummary(Optional.empty(), Optional.empty(), nextBackup, Optional.empty()))));
+        return status.with()
+                .backup(nextBackup.map(
+                        _ -> new BackupSummary(Optional.empty(), Optional.empty(), nextBackup, Optional.empty())))
+                .build();
     }
 
     @Override

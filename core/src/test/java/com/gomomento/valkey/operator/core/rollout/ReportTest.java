@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.gomomento.valkey.operator.core.declare.ConfigDetails;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import java.util.List;
@@ -51,7 +50,7 @@ class ReportTest extends RolloutFixture {
 
     @Test
     void theStatusNamesTheGenerationThatItDescribes() {
-        configs.computeIfPresent("blue", (_, config) -> config.withDetails(ConfigDetails.NONE.withGeneration(7)));
+        configs.computeIfPresent("blue", (_, config) -> config.withGeneration(7));
 
         assertThat(report("blue").generation()).isEqualTo(7);
     }

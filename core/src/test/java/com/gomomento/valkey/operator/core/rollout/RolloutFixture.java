@@ -1,9 +1,9 @@
 package com.gomomento.valkey.operator.core.rollout;
 
+import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.declare.AppliedConfig;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.ConfigDetails;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.Restrictions;
 import com.gomomento.valkey.operator.core.declare.RolloutLimits;
@@ -18,7 +18,6 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Reason;
-import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -50,8 +49,7 @@ abstract class RolloutFixture {
     void limit(String name, String maxClusters, int maxFailed) {
         configs.computeIfPresent(
                 name,
-                (_, config) -> config.withDetails(ConfigDetails.NONE.withRollout(
-                        new RolloutLimits(Optional.of(maxClusters), Optional.of(maxFailed)))));
+                (_, config) -> config.withRollout(new RolloutLimits(Optional.of(maxClusters), Optional.of(maxFailed))));
     }
 
     void add(String name, String config, String order) {
@@ -80,23 +78,29 @@ abstract class RolloutFixture {
 
     /** Takes the cluster's turn if it has come, and then notes a plan with this result. */
     void step(String name, ClusterState state, Reason.Kind... reasons) {
-        step(name, state, List.of(), StatusDetails.NONE, reasons);
+        step(name, state, List.of(), Optional.empty(), reasons);
     }
 
     void step(
             String name,
             ClusterState state,
             List<ClusterStatus.Condition> conditions,
-            StatusDetails details,
+            Optional<Fill> fill,
             Reason.Kind... reasons) {
         ClusterDeclaration declaration = cluster(name).declaration();
         if (mayBegin().contains(name) && Restrictions.allow(declaration, catalog())) {
             AppliedConfig begun = Progress.begin(
-                    status(name).details().config().orElseThrow(), turn(name).awaited());
+                    status(name).config().orElseThrow(), turn(name).awaited());
             publish(name, status(name).withRollout(Optional.of(begun), Optional.empty()));
         }
-        ClusterStatus status =
-                new ClusterStatus(state, "", 1, conditions, 2, List.of(), 2, 2, 16384, Optional.empty(), "", details);
+        ClusterStatus status = ClusterStatus.builder(state, 1)
+                .conditions(conditions)
+                .shards(2)
+                .readyNodes(2)
+                .desiredNodes(2)
+                .slotsAssigned(16384)
+                .fill(fill)
+                .build();
         Plan plan = new Plan(
                 List.of(),
                 status,
@@ -170,7 +174,7 @@ abstract class RolloutFixture {
 
     private static ClusterDeclaration declaration(String name, String config, String order, boolean paused) {
         return declaration(name, config, paused, false)
-                .withRequests(order.isEmpty() ? Map.of() : Map.of(RolloutOrder.LABEL, order));
+                .withRequestsAmong(order.isEmpty() ? Map.of() : Map.of(RolloutOrder.LABEL, order));
     }
 
     private static ClusterDeclaration declaration(String name, String config, boolean paused, boolean deleting) {

@@ -11,7 +11,6 @@ import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Reason;
-import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -100,7 +99,7 @@ class RolloutsTest extends RolloutFixture {
         newImage();
 
         assertThat(mayBegin()).containsExactly("c");
-        publish("b", status("b").withRollout(status("b").details().config(), Queue.pending("NotNow", "")));
+        publish("b", status("b").withRollout(status("b").config(), Queue.pending("NotNow", "")));
         assertThat(mayBegin()).containsExactly("b");
         step("b", ClusterState.INVALID, Reason.Kind.INPUT);
         assertThat(mayBegin()).containsExactly("c");
@@ -127,8 +126,7 @@ class RolloutsTest extends RolloutFixture {
 
     @Test
     void anImportHoldsNobodyUpUnlessTheChangeBreaksIt() {
-        StatusDetails importing =
-                StatusDetails.NONE.withFill(Optional.of(Fill.begin(MoverUser.IMPORT, Optional.empty(), 0)));
+        Optional<Fill> importing = Optional.of(Fill.begin(MoverUser.IMPORT, Optional.empty(), 0));
         Stream.of("a", "b").forEach(name -> add(name, "blue", ""));
         newImage();
 
@@ -145,15 +143,15 @@ class RolloutsTest extends RolloutFixture {
         List<ClusterStatus.Condition> down =
                 List.of(new ClusterStatus.Condition(ClusterStatus.AVAILABLE, false, "NotServing", ""));
         Stream.of("a", "b").forEach(name -> add(name, "blue", ""));
-        step("a", ClusterState.UPDATING, down, StatusDetails.NONE, Reason.Kind.BLOCKED);
+        step("a", ClusterState.UPDATING, down, Optional.empty(), Reason.Kind.BLOCKED);
         newImage();
 
-        step("a", ClusterState.UPDATING, down, StatusDetails.NONE, Reason.Kind.BLOCKED);
+        step("a", ClusterState.UPDATING, down, Optional.empty(), Reason.Kind.BLOCKED);
         assertThat(mayBegin()).containsExactly("b");
 
         step("a", ClusterState.UPDATING, Reason.Kind.PROGRESS);
-        step("a", ClusterState.UPDATING, down, StatusDetails.NONE);
-        step("a", ClusterState.UPDATING, down, StatusDetails.NONE);
+        step("a", ClusterState.UPDATING, down, Optional.empty());
+        step("a", ClusterState.UPDATING, down, Optional.empty());
         assertThat(reason("b")).as("this outage may come from the change").isEqualTo("MaxClusters");
     }
 
@@ -164,13 +162,8 @@ class RolloutsTest extends RolloutFixture {
         Catalog.Config base = config(Optional.empty(), Map.of("maxclients", "1000"));
         configs.put(
                 "base",
-                new Catalog.Config(
-                        base.baseRef(),
-                        base.imageRef(),
-                        base.cpu(),
-                        base.memory(),
-                        base.directives(),
-                        Optional.of(List.of(new UserDeclaration("app", List.of("a".repeat(64)), List.of())))));
+                new Catalog.Config(base.baseRef(), base.imageRef(), base.cpu(), base.memory(), base.directives())
+                        .withAcl(Optional.of(List.of(new UserDeclaration("app", List.of("a".repeat(64)), List.of())))));
 
         assertThat(spec("a").acl()).hasSize(1);
         assertThat(planned("a").image()).isEqualTo("valkey:8.1.1");
@@ -218,7 +211,7 @@ class RolloutsTest extends RolloutFixture {
         newImage();
         step("a", ClusterState.INVALID, Reason.Kind.INPUT);
 
-        assertThat(status("a").details().config()).isEmpty();
+        assertThat(status("a").config()).isEmpty();
     }
 
     @Test
@@ -267,7 +260,7 @@ class RolloutsTest extends RolloutFixture {
         assertThat(planned("c").image()).isEqualTo(image.reference());
         assertThat(mayBegin()).isEmpty();
         step("c", ClusterState.UPDATING);
-        assertThat(status("c").details().config().orElseThrow().changes())
+        assertThat(status("c").config().orElseThrow().changes())
                 .containsExactly("ValkeyConfig/green", "ValkeyImage/valkey");
         assertThat(mayBegin()).isEmpty();
         step("c", ClusterState.ACTIVE);

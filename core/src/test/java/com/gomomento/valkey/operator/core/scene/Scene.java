@@ -3,12 +3,12 @@ package com.gomomento.valkey.operator.core.scene;
 import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.NodeId;
@@ -38,7 +38,6 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planner;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -196,7 +195,8 @@ public final class Scene {
                         .withSidecars(sidecars),
                 placement,
                 users,
-                podAnnotations);
+                podAnnotations,
+                Endpoint.PLAIN);
     }
 
     public AclFile accessFile() {
@@ -210,7 +210,7 @@ public final class Scene {
                 .podAnnotations(podAnnotations)
                 .paused(paused)
                 .build()
-                .withDetails(DeclarationDetails.NONE.withFailover(failover));
+                .withFailover(failover);
     }
 
     public Observation observation() {
@@ -262,8 +262,10 @@ public final class Scene {
     public Input input() {
         Resolution resolution =
                 unusable.<Resolution>map(Resolution.Unusable::new).orElseGet(() -> new Resolution.Resolved(spec()));
-        Optional<ClusterStatus> status = told.or(() -> published.map(state -> new ClusterStatus(
-                state, "", generation, List.of(), shards, List.of(), 0, 0, 0, Optional.empty(), "cache:6379")));
+        Optional<ClusterStatus> status = told.or(() -> published.map(state -> ClusterStatus.builder(state, generation)
+                .shards(shards)
+                .endpoint("cache:6379")
+                .build()));
         return new Input(declaration(), resolution, observation(), status, ledger, now);
     }
 
@@ -313,18 +315,10 @@ public final class Scene {
 
     /** Returns the status of an Active cluster that a mover fills. */
     public ClusterStatus statusWith(Fill fill) {
-        return new ClusterStatus(
-                ClusterState.ACTIVE,
-                "",
-                generation,
-                List.of(),
-                shards,
-                List.of(),
-                0,
-                0,
-                0,
-                Optional.empty(),
-                "cache:6379",
-                StatusDetails.NONE.withFill(Optional.of(fill)));
+        return ClusterStatus.builder(ClusterState.ACTIVE, generation)
+                .shards(shards)
+                .endpoint("cache:6379")
+                .fill(Optional.of(fill))
+                .build();
     }
 }

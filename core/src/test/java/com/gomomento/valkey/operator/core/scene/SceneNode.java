@@ -16,7 +16,6 @@ import com.gomomento.valkey.operator.core.observe.LoadedModules;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
-import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
@@ -106,7 +105,11 @@ public final class SceneNode {
     /** What its server may use; empty in a Kubernetes that can't change it while the pod runs. */
     public Optional<PodView.Sizing> sizing = Optional.empty();
 
-    public PodDetails details = PodDetails.NONE;
+    public Optional<PodView.Limits> limits = Optional.empty();
+
+    public boolean asCreated;
+    public Optional<String> volume = Optional.empty();
+    public Optional<Duration> nodeSilence = Optional.empty();
     public Optional<String> directives = Optional.empty();
     public Optional<String> told = Optional.empty();
 
@@ -320,7 +323,10 @@ public final class SceneNode {
                 .labels(labels())
                 .annotations(annotations())
                 .sizing(phase == PodView.Phase.PENDING ? Optional.empty() : sizing)
-                .details(details)
+                .limits(limits)
+                .asCreated(asCreated)
+                .volume(volume)
+                .nodeSilence(nodeSilence)
                 .build());
     }
 

@@ -38,7 +38,10 @@ class VolumeValuesTest {
 
         assertThat(storage.bytes()).isEqualTo(2L << 30);
         assertThat(storage.whenDeleted()).isEqualTo(Storage.WhenDeleted.RETAIN);
-        assertThat(new MemberVolume.Empty(storage, false).fsync().directive()).isEqualTo("everysec");
+        assertThat(new MemberVolume.Empty(storage, false, Optional.empty())
+                        .fsync()
+                        .directive())
+                .isEqualTo("everysec");
     }
 
     @Test

@@ -78,7 +78,7 @@ public record Cached<T>(
         Optional<String> cluster = switch (value) {
             case VolumeClaimManifests.Seen claim -> claim.cluster();
             case Decoded.Usable<?>(PodView pod) ->
-                pod.details().volume().map(_ -> pod.labels().getOrDefault(Markers.INSTANCE, ""));
+                pod.volume().map(_ -> pod.labels().getOrDefault(Markers.INSTANCE, ""));
             default -> Optional.empty();
         };
         return cluster.filter(text -> !text.isBlank()).map(text -> new ObjectName(name.namespace(), text));

@@ -98,7 +98,7 @@ public final class Mirror {
         clusters.reduceBy(MirrorEntries.ClusterSeen::withoutSpec);
         backups.indexBy(backup -> readable(backup).map(Backup::clusterRef));
         claims.indexBy(VolumeClaimManifests.Seen::cluster);
-        pods.indexBy(pod -> readable(pod).flatMap(view -> view.details().volume()));
+        pods.indexBy(pod -> readable(pod).flatMap(view -> view.volume()));
     }
 
     private <T> KindCache<T> cache(ResourceKind kind, Function<KubeObject, T> reader) {

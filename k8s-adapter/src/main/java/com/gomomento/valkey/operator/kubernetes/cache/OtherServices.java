@@ -51,12 +51,12 @@ public final class OtherServices {
         boolean getsFirstPods = view.pods().isEmpty()
                 && cluster.formedAt().isEmpty()
                 && view.aclFile().isPresent();
-        if (!getsFirstPods && cluster.details().bootstrap().isEmpty()) {
+        if (!getsFirstPods && cluster.bootstrap().isEmpty()) {
             return new Decoded.Usable<>(view);
         }
         try {
             return new Decoded.Usable<>(view.withDetails(view.details()
-                    .withTakenServices(cluster.details().bootstrap().isPresent() ? taken(cluster) : List.of())
+                    .withTakenServices(cluster.bootstrap().isPresent() ? taken(cluster) : List.of())
                     .withSharedServices(getsFirstPods ? shared(cluster) : List.of())));
         } catch (WatchFailure e) {
             return new Decoded.Unusable<>(
@@ -111,7 +111,7 @@ public final class OtherServices {
     private List<String> shared(ClusterDeclaration cluster) throws WatchFailure, InterruptedException {
         String namespace = cluster.key().namespace();
         Map<String, String> labels =
-                new HashMap<>(cluster.details().conventions().usable().common().labels());
+                new HashMap<>(cluster.conventions().usable().common().labels());
         labels.putAll(cluster.podOptions().labels());
         labels.putAll(Markers.labels(cluster.key()));
         SortedMap<String, SortedMap<String, String>> selecting = new TreeMap<>();

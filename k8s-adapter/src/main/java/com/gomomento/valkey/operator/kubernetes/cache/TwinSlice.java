@@ -44,7 +44,7 @@ public record TwinSlice(ObjectName name, ClientObject.EndpointSlice wanted, Opti
         for (NodeName pod : first.pods().keySet()) {
             // A server may outlive its pod, and another operator may have seen a pod earlier.
             mirror.pod(cluster, pod)
-                    .flatMap(view -> view.details().secondIp())
+                    .flatMap(view -> view.secondIp())
                     .or(() -> present.flatMap(twin -> address(twin, pod)))
                     .filter(ip -> families.contains(ClientManifests.family(ip)))
                     .ifPresent(ip -> pods.put(pod, ip));

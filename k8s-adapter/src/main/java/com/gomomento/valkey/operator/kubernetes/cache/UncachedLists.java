@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.kubernetes.cache;
 
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Markers;
@@ -30,13 +29,12 @@ public record UncachedLists(ApiServer api, Mirror mirror) {
         Optional<ClusterStatus> status = mirror.clusters
                 .get(ObjectName.of(key))
                 .flatMap(seen -> seen.value().status());
-        List<DeclarationDetails> asked = SpecInForce.eitherOf(cluster, status).toList();
+        List<ClusterDeclaration> asked = SpecInForce.eitherOf(cluster, status).toList();
         boolean restores = seesBackups
                 && asked.stream()
-                        .flatMap(details -> details.backup().stream())
+                        .flatMap(spec -> spec.backup().stream())
                         .anyMatch(backup -> backup.onShardLoss() == BackupSpec.OnShardLoss.RESTORE);
-        boolean hasVolumes =
-                asked.stream().anyMatch(details -> details.storage().isPresent());
+        boolean hasVolumes = asked.stream().anyMatch(spec -> spec.storage().isPresent());
         String selector = ResourceKind.CLAIM.labelSelector().orElseThrow() + "," + Markers.INSTANCE + "=" + key.name();
         Predicate<KubeObject> ofCluster = backup -> backup.at("spec").hasText("clusterRef", key.name());
         return (!hasVolumes || list(mirror.claims, ResourceKind.CLAIM.path(key.namespace(), selector), _ -> true))

@@ -141,7 +141,7 @@ public final class Leftovers {
                         ? ClusterMode.CLUSTER
                         : ClusterMode.STANDALONE,
                 pod.at("spec").objects("volumes").stream().anyMatch(volume -> volume.hasText("name", "tls")),
-                view.details().volume().isPresent()));
+                view.volume().isPresent()));
     }
 
     private static Leftover.Phase phase(KubeObject pod, PodView view) {

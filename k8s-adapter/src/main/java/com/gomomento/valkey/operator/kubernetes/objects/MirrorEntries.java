@@ -124,7 +124,7 @@ public final class MirrorEntries {
                     .getOrDefault(ClusterDeclaration.ROTATE, "")
                     .strip();
             declaration = new Decoded.Usable<>(
-                    read.withSurroundings(rotation, DnsDomain.OWN).withRequests(requests(object)));
+                    read.withSurroundings(rotation, DnsDomain.OWN).withRequestsAmong(requests(object)));
         }
         ClusterSeen seen = new ClusterSeen(
                 declaration,

@@ -101,12 +101,12 @@ public final class MoverPod {
         spec.put("containers", List.of(container));
         store(task.job()).flatMap(Store::serviceAccountName).ifPresent(name -> spec.put("serviceAccountName", name));
 
-        Map<String, String> notes = new TreeMap<>(owner.details().moverAnnotations());
+        Map<String, String> notes = new TreeMap<>(owner.moverAnnotations());
         notes.keySet().removeAll(owner.podAnnotations().keySet());
         notes.putAll(Map.of(TASK, files.task(), TOKEN, task.token(), SOURCES, sources(task), KEEP_NODE, "true"));
         // Admission may forbid a later write to this pod.
         boolean cutOver = user == MoverUser.IMPORT
-                && owner.details().bootstrap().orElse(null) instanceof Bootstrap.Import asked
+                && owner.bootstrap().orElse(null) instanceof Bootstrap.Import asked
                 && asked.cutOver();
         notes.put(CUT_OVER, Boolean.toString(cutOver));
         return around(spec, owner, Names.mover(owner.key(), user), user.purpose(), notes);
@@ -127,8 +127,7 @@ public final class MoverPod {
         SortedMap<String, String> annotations = new TreeMap<>(owner.podAnnotations());
         annotations.putAll(notes);
         Sidecars.optOut(owner, labels, annotations);
-        owner.details()
-                .conventions()
+        owner.conventions()
                 .usable()
                 .serviceAccount()
                 .ifPresent(account -> spec.putIfAbsent("serviceAccountName", account));

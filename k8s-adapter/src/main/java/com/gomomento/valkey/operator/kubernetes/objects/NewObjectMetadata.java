@@ -25,8 +25,7 @@ public final class NewObjectMetadata {
         Metadata own = kind.isPod()
                 ? new Metadata(owner.podOptions().labels(), owner.podAnnotations())
                 : Metadata.of(Map.of(), annotations);
-        Marks.Change common =
-                Marks.NONE.towards(owner.details().conventions().usable().common(), own);
+        Marks.Change common = Marks.NONE.towards(owner.conventions().usable().common(), own);
         common.labels().forEach((name, value) -> labels.put(name, value.orElseThrow()));
         common.annotations().forEach((name, value) -> annotations.put(name, value.orElseThrow()));
         Metadata.defaults(kind).labels().forEach((name, value) -> labels.putIfAbsent(name, value));

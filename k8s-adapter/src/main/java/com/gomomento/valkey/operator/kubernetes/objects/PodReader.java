@@ -39,36 +39,35 @@ final class PodReader {
         KubeObject status = pod.at("status");
         PodView.Phase phase = phase(status);
         var annotations = pod.annotations();
-        return new PodView(
-                new NodeName(pod.objectName().name()),
-                pod.uid(),
-                pod.resourceVersion(),
-                shard(pod),
-                phase,
-                condition(status, "Ready", "True").isPresent(),
-                unreadySince(status),
-                metadata.time("deletionTimestamp"),
-                pod.at("spec").text("nodeName"),
-                status.text("podIP"),
-                metadata.time("creationTimestamp").orElse(Instant.EPOCH),
-                Optional.of(Optional.ofNullable(annotations.get(Markers.TEMPLATE))
+        return PodView.builder(
+                        new NodeName(pod.objectName().name()),
+                        pod.uid(),
+                        pod.resourceVersion(),
+                        shard(pod),
+                        phase,
+                        metadata.time("creationTimestamp").orElse(Instant.EPOCH))
+                .ready(condition(status, "Ready", "True").isPresent())
+                .unreadySince(unreadySince(status))
+                .deadline(metadata.time("deletionTimestamp"))
+                .machine(pod.at("spec").text("nodeName"))
+                .ip(status.text("podIP"))
+                .template(Optional.of(Optional.ofNullable(annotations.get(Markers.TEMPLATE))
                         .flatMap(PodReader::fingerprint)
-                        .orElseGet(() -> fingerprintOfSpec(pod.at("spec")))),
-                Optional.ofNullable(annotations.get(Markers.IMAGE))
+                        .orElseGet(() -> fingerprintOfSpec(pod.at("spec")))))
+                .image(Optional.ofNullable(annotations.get(Markers.IMAGE))
                         .or(() -> container(pod.at("spec"), "containers").text("image"))
-                        .orElse(""),
-                trouble(pod, phase),
-                exit(status, phase),
-                pod.labels(),
-                annotations,
-                ServerLimitsReader.read(pod),
-                tolerations(pod.at("spec")),
-                ServerLimitsReader.details(pod)
-                        .withVolume(VolumeClaimManifests.mountedBy(pod))
-                        .withSecondIp(status.objects("podIPs").stream()
-                                .skip(1)
-                                .findFirst()
-                                .flatMap(second -> second.text("ip"))));
+                        .orElse(""))
+                .trouble(trouble(pod, phase))
+                .exit(exit(status, phase))
+                .labels(pod.labels())
+                .annotations(annotations)
+                .sizing(ServerLimitsReader.read(pod))
+                .tolerations(tolerations(pod.at("spec")))
+                .limits(Optional.of(ServerLimitsReader.limitsOfServer(pod)))
+                .asCreated(ServerLimitsReader.isAsCreated(pod))
+                .volume(VolumeClaimManifests.mountedBy(pod))
+                .secondIp(status.objects("podIPs").stream().skip(1).findFirst().flatMap(second -> second.text("ip")))
+                .build();
     }
 
     private static Optional<Instant> unreadySince(KubeObject status) {

@@ -99,7 +99,7 @@ public final class PodTemplate {
         SortedMap<String, String> annotations = member.annotations();
         exporter.ifPresent(_ -> annotations.put(Markers.EXPORTER_FOLLOWS, Boolean.toString(exporterLogsIn)));
         Sidecars.optOut(owner, labels, annotations);
-        owner.details().conventions().usable().serviceAccount().ifPresent(account -> {
+        owner.conventions().usable().serviceAccount().ifPresent(account -> {
             spec.put("serviceAccountName", account);
             annotations.put(Conventions.SERVICE_ACCOUNT, account);
         });
@@ -275,7 +275,7 @@ public final class PodTemplate {
 
     /** Returns the ids of {@code spec.securityContext}. Lost pods are replaced while the spec is invalid, too, but never as root. */
     public static Optional<PodIds> askedIds(ClusterDeclaration owner) {
-        return owner.details().podIds().filter(PodIds::isUsable);
+        return owner.podIds().filter(PodIds::isUsable);
     }
 
     /** Returns the user and the groups of a pod; empty if the platform chooses them. */

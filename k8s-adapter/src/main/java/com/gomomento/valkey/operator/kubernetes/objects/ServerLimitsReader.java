@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.kubernetes.objects;
 
 import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.model.Resources;
-import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.observe.PodView.Delay;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import com.gomomento.valkey.operator.core.observe.PodView.Sizing;
@@ -39,15 +38,17 @@ public final class ServerLimitsReader {
     }
 
     /** Returns the lowest limits that the pod's spec or status names for the server. Those of the whole pod bind its containers, too. */
-    static PodDetails details(KubeObject pod) {
+    static Limits limitsOfServer(KubeObject pod) {
         List<KubeObject> places = List.of(
                 PodReader.container(pod.at("spec"), "containers"),
                 PodReader.container(pod.at("status"), "containerStatuses"),
                 pod.at("spec"));
-        return PodDetails.NONE
-                .withLimits(ServerConfig.limits(lowest("cpu", places), lowest("memory", places)))
-                // Kubernetes counts the changes of a pod's spec since 1.33.
-                .withAsCreated(pod.metadata().number("generation").equals(Optional.of(1L)));
+        return ServerConfig.limits(lowest("cpu", places), lowest("memory", places));
+    }
+
+    /** True if nobody has changed the pod's spec. Kubernetes counts such changes since 1.33. */
+    static boolean isAsCreated(KubeObject pod) {
+        return pod.metadata().number("generation").equals(Optional.of(1L));
     }
 
     /** True if the pod's spec has the limits of this container. */

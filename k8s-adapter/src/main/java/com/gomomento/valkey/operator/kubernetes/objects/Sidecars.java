@@ -21,7 +21,7 @@ final class Sidecars {
 
     /** Adds to a pod's labels and annotations. {@link NewObjectMetadata} later puts the common ones over these. */
     static void optOut(ClusterDeclaration owner, Map<String, String> labels, Map<String, String> annotations) {
-        Map<String, String> common = owner.details().conventions().common().annotations();
+        Map<String, String> common = owner.conventions().common().annotations();
         ANNOTATIONS.forEach(annotations::putIfAbsent);
         LABELS.forEach((name, value) -> {
             if (!annotations.containsKey(name) && !common.containsKey(name)) {

@@ -81,7 +81,7 @@ public final class VolumePods {
     }
 
     public static boolean isOnOldVolume(CreateMember member) {
-        return member.details().volume().orElse(null) instanceof MemberVolume.Old;
+        return member.volume().orElse(null) instanceof MemberVolume.Old;
     }
 
     /**

@@ -10,8 +10,8 @@ import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Markers;
-import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -68,14 +68,14 @@ public final class BackupEncoder {
     }
 
     /** Adds {@code backup}, {@code restoreRequest}, {@code restore} and {@code import} to the status of a ValkeyCluster. */
-    static void addTo(Map<String, Object> status, StatusDetails details) {
-        put(status, "backup", details.backup().map(BackupEncoder::summary));
-        put(status, "restoreRequest", details.restoreRequest().map(BackupEncoder::request));
+    static void addTo(Map<String, Object> json, ClusterStatus status) {
+        put(json, "backup", status.backup().map(BackupEncoder::summary));
+        put(json, "restoreRequest", status.restoreRequest().map(BackupEncoder::request));
         for (MoverUser user : List.of(MoverUser.RESTORE, MoverUser.IMPORT)) {
             put(
-                    status,
+                    json,
                     user.purpose(),
-                    details.fill().filter(fill -> fill.user() == user).map(BackupEncoder::fill));
+                    status.fill().filter(fill -> fill.user() == user).map(BackupEncoder::fill));
         }
     }
 

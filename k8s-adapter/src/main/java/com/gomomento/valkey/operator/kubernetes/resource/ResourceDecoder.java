@@ -3,15 +3,12 @@ package com.gomomento.valkey.operator.kubernetes.resource;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.ConfigDetails;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.LoginOptions;
 import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.declare.Restrictions;
 import com.gomomento.valkey.operator.core.declare.Selector;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
-import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServerModule;
@@ -20,12 +17,10 @@ import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
-import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -92,14 +87,13 @@ public final class ResourceDecoder {
         return entry(read(
                 resource,
                 (object, root) -> readConfig(root.object("spec"))
-                        .withDetails(ConfigDetails.NONE
-                                .withRollout(RolloutFields.limits(root.object("spec")))
-                                .withSidecars(SidecarFields.declared(root.object("spec")))
-                                .withCpuLimit(OverrideFields.cpuLimit(root.object("spec")))
-                                .withOverrides(OverrideFields.allowed(root.object("spec")))
-                                .withAuthentication(root.object("spec").word("authentication", Words.AUTHENTICATION))
-                                .withDefaultSince(OverrideFields.defaultSince(root))
-                                .withGeneration(object.generation()))));
+                        .withRollout(RolloutFields.limits(root.object("spec")))
+                        .withSidecars(SidecarFields.declared(root.object("spec")))
+                        .withCpuLimit(OverrideFields.cpuLimit(root.object("spec")))
+                        .withOverrides(OverrideFields.allowed(root.object("spec")))
+                        .withAuthentication(root.object("spec").word("authentication", Words.AUTHENTICATION))
+                        .withDefaultSince(OverrideFields.defaultSince(root))
+                        .withGeneration(object.generation())));
     }
 
     /** Reads a ValkeyImage. */
@@ -136,49 +130,45 @@ public final class ResourceDecoder {
     private static ClusterDeclaration readCluster(CustomObject object, Fields root) {
         Fields spec = root.object("spec");
         Fields placement = spec.object("placement");
-        return new ClusterDeclaration(
-                new ClusterKey(object.namespace(), object.name()),
-                object.uid(),
-                object.generation(),
-                object.deleting(),
-                root.object("status").time("formedAt"),
-                OverrideFields.configRef(root),
-                ShardFields.of(object).inForce(),
-                ShardFields.replicas(spec),
-                readUsers(spec),
-                readTlsSecret(spec),
-                placement.texts("zones"),
-                placement.word("zoneSpread", Words.ZONE_SPREAD),
-                placement.textMap("nodeSelector"),
-                placement.objects("tolerations").stream()
+        return ClusterDeclaration.builder(
+                        new ClusterKey(object.namespace(), object.name()),
+                        object.uid(),
+                        OverrideFields.configRef(root),
+                        ShardFields.of(object).inForce(),
+                        ShardFields.replicas(spec))
+                .generation(object.generation())
+                .deleting(object.deleting())
+                .formedAt(root.object("status").time("formedAt"))
+                .acl(readUsers(spec))
+                .tlsSecret(readTlsSecret(spec))
+                .zones(placement.texts("zones"))
+                .zoneSpread(placement.word("zoneSpread", Words.ZONE_SPREAD))
+                .nodeSelector(placement.textMap("nodeSelector"))
+                .tolerations(placement.objects("tolerations").stream()
                         .map(ResourceDecoder::readToleration)
-                        .toList(),
-                spec.textMap("podAnnotations"),
-                spec.flag("paused"),
-                new Tls(
+                        .toList())
+                .podAnnotations(spec.textMap("podAnnotations"))
+                .paused(spec.flag("paused"))
+                .tls(new Tls(
                         spec.object("tls").word("clientAuth", Words.CLIENT_AUTH).orElse(Tls.ClientAuth.NONE),
-                        spec.object("tls").flag("certificateUsers")),
-                "",
-                Endpoint.PLAIN.dnsDomain(),
-                new TreeMap<>(),
-                PodFields.options(spec),
-                DeclarationDetails.NONE
-                        .withReach(ReachFields.of(spec))
-                        .withCaSource(TlsFields.caSource(spec))
-                        .withStorage(StorageFields.of(spec))
-                        .withFailover(FailoverFields.of(spec))
-                        .withOverrides(OverrideFields.overrides(spec))
-                        .withPassword(OverrideFields.password(spec))
-                        .withAuthentication(spec.word("authentication", Words.AUTHENTICATION))
-                        .withPodIds(PodFields.ids(spec))
-                        .withManagedBudget(
-                                spec.word("disruptionBudget", Words.MANAGED).orElse(true))
-                        .withManagedNetworkPolicy(spec.word("networkPolicy", Words.MANAGED))
-                        .withConventions(PodFields.conventions(spec))
-                        .withBackup(BackupFields.backup(spec))
-                        .withMoverResources(BackupFields.moverResources(spec))
-                        .withMoverAnnotations(spec.object("mover").textMap("podAnnotations"))
-                        .withBootstrap(BackupFields.bootstrap(spec)));
+                        spec.object("tls").flag("certificateUsers")))
+                .podOptions(PodFields.options(spec))
+                .reach(ReachFields.of(spec))
+                .caSource(TlsFields.caSource(spec))
+                .storage(StorageFields.of(spec))
+                .failover(FailoverFields.of(spec))
+                .overrides(OverrideFields.overrides(spec))
+                .password(OverrideFields.password(spec))
+                .authentication(spec.word("authentication", Words.AUTHENTICATION))
+                .podIds(PodFields.ids(spec))
+                .managedBudget(spec.word("disruptionBudget", Words.MANAGED).orElse(true))
+                .managedNetworkPolicy(spec.word("networkPolicy", Words.MANAGED))
+                .conventions(PodFields.conventions(spec))
+                .backup(BackupFields.backup(spec))
+                .moverResources(BackupFields.moverResources(spec))
+                .moverAnnotations(spec.object("mover").textMap("podAnnotations"))
+                .bootstrap(BackupFields.bootstrap(spec))
+                .build();
     }
 
     /**
@@ -237,31 +227,31 @@ public final class ResourceDecoder {
         if (!status.has("state")) {
             return Optional.empty();
         }
-        return Optional.of(new ClusterStatus(
-                status.requiredWord("state", Words.STATES),
-                status.text("message").orElse(""),
-                status.wholeNumber("observedGeneration").orElse(0),
-                status.objects("conditions").stream()
+        return Optional.of(ClusterStatus.builder(
+                        status.requiredWord("state", Words.STATES),
+                        status.wholeNumber("observedGeneration").orElse(0))
+                .message(status.text("message").orElse(""))
+                .conditions(status.objects("conditions").stream()
                         .map(ResourceDecoder::readCondition)
-                        .toList(),
-                status.integer("shards").orElse(0),
-                status.objects("nodes").stream()
+                        .toList())
+                .shards(status.integer("shards").orElse(0))
+                .nodes(status.objects("nodes").stream()
                         .map(ResourceDecoder::readNodeLine)
-                        .toList(),
-                status.integer("readyNodes").orElse(0),
-                status.integer("desiredNodes").orElse(0),
-                status.integer("slotsAssigned").orElse(0),
-                status.text("version"),
-                status.text("endpoint").orElse(""),
-                StatusDetails.NONE
-                        .withExternal(ReachFields.address(status))
-                        .withCertificate(TlsFields.certificate(status))
-                        .withBinding(status.object("binding").text("name"))
-                        .withUnusedVolumes(StorageFields.unused(status))
-                        .withConfig(RolloutFields.applied(status))
-                        .withBackup(BackupDecoder.summary(status))
-                        .withFill(BackupDecoder.fill(status))
-                        .withRestoreRequest(BackupDecoder.request(status))));
+                        .toList())
+                .readyNodes(status.integer("readyNodes").orElse(0))
+                .desiredNodes(status.integer("desiredNodes").orElse(0))
+                .slotsAssigned(status.integer("slotsAssigned").orElse(0))
+                .version(status.text("version"))
+                .endpoint(status.text("endpoint").orElse(""))
+                .external(ReachFields.address(status))
+                .certificate(TlsFields.certificate(status))
+                .binding(status.object("binding").text("name"))
+                .unusedVolumes(StorageFields.unused(status))
+                .config(RolloutFields.applied(status))
+                .backup(BackupDecoder.summary(status))
+                .fill(BackupDecoder.fill(status))
+                .restoreRequest(BackupDecoder.request(status))
+                .build());
     }
 
     private static ClusterStatus.Condition readCondition(Fields condition) {
@@ -309,14 +299,14 @@ public final class ResourceDecoder {
     private static Catalog.Config readConfig(Fields spec) {
         Fields resources = spec.object("resources");
         return new Catalog.Config(
-                spec.text("baseRef"),
-                spec.text("imageRef"),
-                resources.scalar("cpu"),
-                resources.scalar("memory"),
-                spec.scalarMap("valkey"),
-                spec.has("acl") ? Optional.of(readUsers(spec)) : Optional.empty(),
-                PodFields.exporter(spec),
-                new Restrictions(
+                        spec.text("baseRef"),
+                        spec.text("imageRef"),
+                        resources.scalar("cpu"),
+                        resources.scalar("memory"),
+                        spec.scalarMap("valkey"))
+                .withAcl(spec.has("acl") ? Optional.of(readUsers(spec)) : Optional.empty())
+                .withExporter(PodFields.exporter(spec))
+                .withRestrictions(new Restrictions(
                         spec.has("namespaceSelector")
                                 ? Optional.of(readSelector(spec.object("namespaceSelector")))
                                 : Optional.empty(),

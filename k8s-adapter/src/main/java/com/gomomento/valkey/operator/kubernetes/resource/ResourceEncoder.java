@@ -56,8 +56,7 @@ public final class ResourceEncoder {
         putOrNull(
                 json,
                 "external",
-                status.details()
-                        .external()
+                status.external()
                         .map(outside -> Map.of(
                                 "address",
                                 outside.address(),
@@ -68,14 +67,13 @@ public final class ResourceEncoder {
         putOrNull(
                 json,
                 "certificate",
-                status.details()
-                        .certificate()
+                status.certificate()
                         .map(valid ->
                                 Map.of("notBefore", time(valid.notBefore()), "notAfter", time(valid.notAfter()))));
-        putOrNull(json, "binding", status.details().binding().map(name -> Map.of("name", name)));
-        putOrNull(json, "unusedVolumes", StorageFields.json(status.details().unusedVolumes()));
-        BackupEncoder.addTo(json, status.details());
-        putOrNull(json, "config", status.details().config().map(RolloutFields::json));
+        putOrNull(json, "binding", status.binding().map(name -> Map.of("name", name)));
+        putOrNull(json, "unusedVolumes", StorageFields.json(status.unusedVolumes()));
+        BackupEncoder.addTo(json, status);
+        putOrNull(json, "config", status.config().map(RolloutFields::json));
         putOrNull(json, StoredSpecFields.FIELD, StoredSpecFields.json(status, current));
         json.put("selector", selector(current));
         return json;

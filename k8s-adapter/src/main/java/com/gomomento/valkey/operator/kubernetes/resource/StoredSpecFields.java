@@ -103,7 +103,7 @@ final class StoredSpecFields {
      * @param current the ValkeyCluster as it is now. If it does not have the spec of the plan any more, the field stays as it is.
      */
     static Optional<List<Map<String, Object>>> json(ClusterStatus status, CustomObject current) {
-        Optional<StoredSpec> wanted = status.details().specInForce();
+        Optional<StoredSpec> wanted = status.specInForce();
         if (wanted.isEmpty()) {
             return Optional.empty();
         }

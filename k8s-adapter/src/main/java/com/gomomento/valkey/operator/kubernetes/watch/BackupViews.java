@@ -66,7 +66,7 @@ public final class BackupViews implements AutoCloseable {
         }
         ClusterKey key = cluster.key();
         Optional<Backup> referred =
-                cluster.details().bootstrap().flatMap(Bootstrap::backupName).flatMap(name -> backup(key, name));
+                cluster.bootstrap().flatMap(Bootstrap::backupName).flatMap(name -> backup(key, name));
         Optional<Backup> requested = Optional.ofNullable(cluster.requests().get(RestoreRequest.ANNOTATION))
                 .flatMap(text -> backup(key, RestoreRequest.backupIn(text)));
         List<Mover> movers = mirror.movers.ownedBy(key.namespace(), cluster.uid()).stream()

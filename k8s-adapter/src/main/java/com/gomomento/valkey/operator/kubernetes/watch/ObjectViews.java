@@ -99,10 +99,9 @@ public record ObjectViews(ApiServer api, Mirror mirror, Watches watches) {
     public KubernetesView addTo(KubernetesView view, ClusterDeclaration cluster, Left left) {
         ClusterKey key = cluster.key();
         List<ObjectView.Marked> marked = new ArrayList<>();
-        boolean all = !cluster.details().conventions().common().isEmpty();
+        boolean all = !cluster.conventions().common().isEmpty();
         BiConsumer<ResourceKind, Cached<?>> add = (kind, object) -> {
-            boolean unwanted =
-                    kind == ResourceKind.DISRUPTION_BUDGET && !cluster.details().managedBudget();
+            boolean unwanted = kind == ResourceKind.DISRUPTION_BUDGET && !cluster.managedBudget();
             if (all || unwanted || object.common().isPresent()) {
                 marked.add(new ObjectView.Marked(
                         ref(kind, object),

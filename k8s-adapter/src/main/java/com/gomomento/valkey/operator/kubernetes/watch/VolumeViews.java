@@ -60,9 +60,8 @@ public record VolumeViews(Mirror mirror, Watches watches, VolumeWriter writer, S
                                     ? Optional.empty()
                                     : writer.image().getSparingly()));
         }
-        boolean usesVolumes = cluster.details().storage().isPresent()
-                || view.pods().values().stream()
-                        .anyMatch(pod -> pod.details().volume().isPresent());
+        boolean usesVolumes = cluster.storage().isPresent()
+                || view.pods().values().stream().anyMatch(pod -> pod.volume().isPresent());
         return usesVolumes ? new Decoded.Unusable<>(fault.get()) : new Decoded.Usable<>(view);
     }
 
@@ -74,7 +73,7 @@ public record VolumeViews(Mirror mirror, Watches watches, VolumeWriter writer, S
     private Optional<String> addMounted(
             Map<String, Cached<VolumeClaimManifests.Seen>> claims, KubernetesView view, ClusterDeclaration cluster) {
         for (PodView pod : view.pods().values()) {
-            Optional<String> missing = pod.details().volume().filter(name -> !claims.containsKey(name));
+            Optional<String> missing = pod.volume().filter(name -> !claims.containsKey(name));
             if (missing.isPresent()) {
                 switch (writer.find(cluster, missing.get(), pod.shard())) {
                     case Decoded.Usable<Optional<KubeObject>>(Optional<KubeObject> found) ->

@@ -170,7 +170,7 @@ public final class BackupWriter implements BackupPort {
                 writer,
                 owner,
                 Names.mover(owner.key(), user),
-                PodSizes.ofMover(task, owner.details().moverResources()),
+                PodSizes.ofMover(task, owner.moverResources()),
                 (cluster, resources, fixedIds) ->
                         MoverPod.pod(cluster, task, known, environment, resources, fixedIds, silentNodes.names()));
     }

@@ -41,7 +41,7 @@ record MemberCreation(OwnedWriter writer, VolumeWriter volumes, OnlyOperator ope
     }
 
     private ActionResult afterRecord(ClusterDeclaration owner, CreateMember member, KubeObject node) {
-        return switch (member.details().volume().orElse(null)) {
+        return switch (member.volume().orElse(null)) {
             case null -> pod(owner, member, Optional.empty());
             case MemberVolume.Old old ->
                 pod(owner, member, Optional.of(new VolumePods.Mount(old.start().volume(), volumes.preparer())));

@@ -17,7 +17,7 @@ public final class OnlyOperator {
      * With more shards, this preference would weigh as much as that for spreading the primaries.
      */
     Optional<String> toAvoid(CreateMember member) {
-        boolean mayBeRequired = member.details().volume().isPresent()
+        boolean mayBeRequired = member.volume().isPresent()
                 && member.spec().shards() == 1
                 && member.spec().replicasPerShard() > 0;
         return mayBeRequired ? machine : Optional.empty();

@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.write;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.objects.Conventions;
 import com.gomomento.valkey.operator.core.port.ActionResult;
@@ -25,16 +24,15 @@ final class PodIdentity {
     static Creation orEarlier(
             OwnedWriter writer, ClusterDeclaration owner, Function<ClusterDeclaration, Creation> create) {
         Creation creation = create.apply(owner);
-        DeclarationDetails wanted = owner.details();
         if (owner.formedAt().isEmpty()) {
             return creation;
         }
-        if (PodCreation.refusesIds(creation) && wanted.podIds().isPresent()) {
-            Optional<String> earlier = other(
-                    writer, owner, PodIds.ANNOTATION, wanted.podIds().get().text());
-            return create.apply(owner.withDetails(wanted.withPodIds(earlier.flatMap(PodIds::parse))));
+        if (PodCreation.refusesIds(creation) && owner.podIds().isPresent()) {
+            Optional<String> earlier =
+                    other(writer, owner, PodIds.ANNOTATION, owner.podIds().get().text());
+            return create.apply(owner.withPodIds(earlier.flatMap(PodIds::parse)));
         }
-        Conventions conventions = wanted.conventions();
+        Conventions conventions = owner.conventions();
         if (creation instanceof Creation.Failed(ActionResult.Rejected(String words))
                 && words.contains(MISSING)
                 && conventions.serviceAccount().isPresent()) {
@@ -43,8 +41,7 @@ final class PodIdentity {
                     owner,
                     Conventions.SERVICE_ACCOUNT,
                     conventions.serviceAccount().get());
-            return create.apply(
-                    owner.withDetails(wanted.withConventions(new Conventions(conventions.common(), earlier))));
+            return create.apply(owner.withConventions(new Conventions(conventions.common(), earlier)));
         }
         return creation;
     }

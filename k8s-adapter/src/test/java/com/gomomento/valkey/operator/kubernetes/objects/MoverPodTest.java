@@ -23,16 +23,21 @@ class MoverPodTest {
         MoverTask.Job job = new MoverTask.Restore(
                 store, Optional.empty(), Optional.empty(), List.of(), SlotSet.EMPTY, MoverTask.Extent.LIST);
         return new KubeObject(MoverPod.pod(
-                owner, new MoverTask("token", job, Optional.empty()), "image", environment, Map.of(), true, List.of()));
+                owner,
+                new MoverTask("token", job, Optional.empty(), Optional.empty()),
+                "image",
+                environment,
+                Map.of(),
+                true,
+                List.of()));
     }
 
     @Test
     void theMoversOwnAnnotationsAreAddedAndReplaceNone() {
-        ClusterDeclaration owner = cluster.toBuilder()
+        ClusterDeclaration owner = cluster.with()
                 .podAnnotations(new TreeMap<>(Map.of("team", "shop")))
-                .details(cluster.details()
-                        .withMoverAnnotations(
-                                Map.of("gke-gcsfuse/volumes", "true", "team", "other", MoverPod.TOKEN, "other")))
+                .moverAnnotations(
+                        new TreeMap<>(Map.of("gke-gcsfuse/volumes", "true", "team", "other", MoverPod.TOKEN, "other")))
                 .build();
 
         assertThat(mover(owner, Map.of()).annotations())

@@ -48,7 +48,8 @@ class RestoredObjectsTest {
                                     Optional.of(false),
                                     Optional.of("s3"),
                                     Optional.empty()),
-                            Optional.empty()))),
+                            Optional.empty()),
+                    List.of())),
             Optional.of(new BackupStatus.Content(Instant.parse("2026-12-01T03:00:00Z"), 7, 99)),
             0,
             Optional.empty(),
@@ -95,8 +96,7 @@ class RestoredObjectsTest {
         Metadata common = Metadata.of(
                 Map.of("istio.io/dataplane-mode", "ambient", Markers.INSTANCE, "other"),
                 Map.of("sidecar.istio.io/inject", "true", "team", "common"));
-        ClusterDeclaration cluster =
-                CLUSTER.withDetails(CLUSTER.details().withConventions(new Conventions(common, Optional.of("valkey"))));
+        ClusterDeclaration cluster = CLUSTER.withConventions(new Conventions(common, Optional.of("valkey")));
         KubeObject pod = new KubeObject(NewObjectMetadata.on(
                 ObjectRef.Kind.POD, cluster, PodTemplate.pod(cluster, Fixtures.member(Placement.ANYWHERE, Map.of()))));
 

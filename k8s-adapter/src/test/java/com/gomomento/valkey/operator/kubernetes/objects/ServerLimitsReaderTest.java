@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.kubernetes.objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import java.util.List;
@@ -27,15 +26,15 @@ class ServerLimitsReaderTest {
         KubeObject pod = pod(Map.of("cpu", "300m", "memory", "128Mi"), Map.of());
 
         assertThat(ServerLimitsReader.read(pod)).isEmpty();
-        assertThat(ServerLimitsReader.details(pod).limits()).contains(new Limits(300, 128 << 20));
-        assertThat(ServerLimitsReader.details(pod).asCreated()).isFalse();
+        assertThat(ServerLimitsReader.limitsOfServer(pod)).isEqualTo(new Limits(300, 128 << 20));
+        assertThat(ServerLimitsReader.isAsCreated(pod)).isFalse();
     }
 
     @Test
     void aMemoryLimitCountsWithoutOneForCpuAndTheLowerOneWhileItChanges() {
         KubeObject pod = pod(Map.of("memory", "1Gi"), Map.of("memory", "512Mi"));
 
-        assertThat(ServerLimitsReader.details(pod).limits()).contains(new Limits(0, 512 << 20));
+        assertThat(ServerLimitsReader.limitsOfServer(pod)).isEqualTo(new Limits(0, 512 << 20));
     }
 
     @Test
@@ -49,8 +48,8 @@ class ServerLimitsReaderTest {
                                 "resources",
                                 Map.of("limits", Map.of("memory", "64Mi")))));
 
-        assertThat(ServerLimitsReader.details(pod))
-                .isEqualTo(PodDetails.NONE.withLimits(new Limits(0, 64 << 20)).withAsCreated(true));
+        assertThat(ServerLimitsReader.limitsOfServer(pod)).isEqualTo(new Limits(0, 64 << 20));
+        assertThat(ServerLimitsReader.isAsCreated(pod)).isTrue();
     }
 
     @Test
@@ -58,7 +57,7 @@ class ServerLimitsReaderTest {
         Map<String, String> huge = Map.of("cpu", "1", "memory", "100Ei");
 
         assertThat(ServerLimitsReader.read(pod(huge, huge))).isEmpty();
-        assertThat(ServerLimitsReader.details(pod(huge, huge)).limits()).contains(new Limits(1000, 0));
+        assertThat(ServerLimitsReader.limitsOfServer(pod(huge, huge))).isEqualTo(new Limits(1000, 0));
     }
 
     @Test

@@ -75,7 +75,7 @@ class VolumePodsTest {
 
         assertThat(pod.phase()).isEqualTo(PodView.Phase.FAILED);
         assertThat(pod.exit().map(PodView.Exit::message)).contains("container prepare: the files have changed");
-        assertThat(pod.details().volume()).contains(CLAIM);
+        assertThat(pod.volume()).contains(CLAIM);
     }
 
     @Test
@@ -127,7 +127,7 @@ class VolumePodsTest {
                 Fixtures.declaration(),
                 member,
                 new ObjectName("shop", CLAIM),
-                new MemberVolume.Empty(Storage.of("1Gi"), false));
+                new MemberVolume.Empty(Storage.of("1Gi"), false, Optional.empty()));
         Volume volume = Mirror.readable(
                         VolumeClaimManifests.read(new KubeObject(claim)).volume())
                 .orElseThrow();

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.backup.Store;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -92,7 +93,7 @@ class BackupFieldsTest {
         BackupStatus status = new BackupStatus(
                 BackupStatus.State.COMPLETED,
                 "done",
-                Optional.of(new BackupStatus.Origin("c1", store)),
+                Optional.of(new BackupStatus.Origin("c1", store, List.of())),
                 Optional.of(new BackupStatus.Content(SATURDAY, 1L << 33, 1L << 40)),
                 2,
                 Optional.of(SATURDAY),

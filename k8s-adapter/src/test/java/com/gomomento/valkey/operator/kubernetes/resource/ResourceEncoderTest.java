@@ -24,15 +24,13 @@ class ResourceEncoderTest {
 
     private static final Instant NOW = Instant.parse("2026-11-30T12:00:00.123456Z");
 
-    private static final ClusterStatus STATUS = new ClusterStatus(
-            ClusterState.UPDATING,
-            "shard 1 waits for its replica",
-            4,
-            List.of(
+    private static final ClusterStatus STATUS = ClusterStatus.builder(ClusterState.UPDATING, 4)
+            .message("shard 1 waits for its replica")
+            .conditions(List.of(
                     new Condition("Ready", false, "ReplicaMissing", "shard 1 waits for its replica"),
-                    new Condition("Progressing", true, "Repairing", "")),
-            3,
-            List.of(
+                    new Condition("Progressing", true, "Repairing", "")))
+            .shards(3)
+            .nodes(List.of(
                     new ClusterStatus.Node(
                             new NodeName("orders-0a1b2"),
                             new ShardId(0),
@@ -40,12 +38,13 @@ class ResourceEncoderTest {
                             Lifecycle.ACTIVE,
                             true),
                     new ClusterStatus.Node(
-                            new NodeName("orders-1a1b2"), new ShardId(1), Optional.empty(), Lifecycle.JOINING, false)),
-            1,
-            2,
-            16384,
-            Optional.of("9.1.2"),
-            "orders.shop.svc.cluster.local:6379");
+                            new NodeName("orders-1a1b2"), new ShardId(1), Optional.empty(), Lifecycle.JOINING, false)))
+            .readyNodes(1)
+            .desiredNodes(2)
+            .slotsAssigned(16384)
+            .version(Optional.of("9.1.2"))
+            .endpoint("orders.shop.svc.cluster.local:6379")
+            .build();
 
     @Test
     void writesAStatusThatReadsBackAsItWas() {
@@ -69,8 +68,10 @@ class ResourceEncoderTest {
 
     @Test
     void removesAVersionThatIsNoLongerKnown() {
-        ClusterStatus unknown = new ClusterStatus(
-                ClusterState.INVALID, "no such config", 4, List.of(), 0, List.of(), 0, 0, 0, Optional.empty(), "e:1");
+        ClusterStatus unknown = ClusterStatus.builder(ClusterState.INVALID, 4)
+                .message("no such config")
+                .endpoint("e:1")
+                .build();
 
         assertThat(json(ResourceEncoder.clusterStatus(unknown, cluster(Map.of()), NOW))
                         .path("version")

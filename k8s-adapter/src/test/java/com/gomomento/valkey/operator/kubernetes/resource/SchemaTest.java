@@ -34,7 +34,6 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ExternalAddress;
-import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import com.gomomento.valkey.operator.core.rollout.Report;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.UnusedVolume;
@@ -80,68 +79,65 @@ class SchemaTest {
     private static final String STORED_SPEC = "status.specInForce";
 
     /** A status with a value in every other field. */
-    static final ClusterStatus STATUS = new ClusterStatus(
-            ClusterState.ACTIVE,
-            "",
-            1,
-            List.of(new ClusterStatus.Condition("Ready", true, "Ready", "")),
-            1,
-            List.of(new ClusterStatus.Node(
+    static final ClusterStatus STATUS = ClusterStatus.builder(ClusterState.ACTIVE, 1)
+            .conditions(List.of(new ClusterStatus.Condition("Ready", true, "Ready", "")))
+            .shards(1)
+            .nodes(List.of(new ClusterStatus.Node(
                     new NodeName("a-00000"),
                     new ShardId(0),
                     Optional.of(Role.PRIMARY),
                     Lifecycle.ACTIVE,
                     true,
-                    "0-16383")),
-            1,
-            1,
-            16384,
-            Optional.of("9.1.2"),
-            "a.b.svc.cluster.local:6379",
-            StatusDetails.NONE
-                    .withExternal(Optional.of(
-                            new ExternalAddress("203.0.113.7", "a.example.com:32000", "*.example.com A 203.0.113.7")))
-                    .withBackup(Optional.of(new BackupSummary(
-                            Optional.of(Instant.EPOCH),
-                            Optional.of("nightly"),
-                            Optional.of(Instant.EPOCH),
-                            Optional.of(Instant.EPOCH))))
-                    .withCertificate(Optional.of(new Validity(Instant.EPOCH, Instant.EPOCH.plusSeconds(1))))
-                    .withConfig(Optional.of(new AppliedConfig(
-                            new SharedConfig(
-                                    "small",
-                                    "valkey",
-                                    new Catalog.Image(
-                                            "valkey:9",
-                                            "9.1.2",
-                                            List.of(new ServerModule("json", "/json.so", List.of("a: b")))),
-                                    Optional.of("1"),
-                                    Optional.of("1Gi"),
-                                    new TreeMap<>(Map.of("save", "")),
-                                    Optional.of(new Exporter(
-                                            "exporter:1",
-                                            "100m",
-                                            "64Mi",
-                                            Optional.of(new Exporter.Login("metrics", "login", "password")))),
-                                    new TreeMap<>(Map.of("ValkeyConfig/small", "0123456789abcdef")),
-                                    List.of(new Sidecar(
-                                            "proxy", "proxy:1", List.of(), List.of(), List.of(), List.of(), "100m",
-                                            "64Mi", List.of())),
-                                    Optional.of(CpuLimit.NONE)),
-                            AppliedConfig.Phase.UPDATING,
-                            List.of("ValkeyConfig/small"))))
-                    .withBinding(Optional.of("a-app"))
-                    .withUnusedVolumes(List.of(new UnusedVolume(
-                            "a-00001-00002", new ShardId(0), UnusedVolume.Writes.NONE, Optional.of(Instant.EPOCH))))
-                    .withRestoreRequest(Optional.of(new RestoreRequest(
-                            "nightly uid 1970-01-01T00:00:00Z",
-                            RestoreRequest.State.BACKING_UP,
-                            "backing up",
-                            Optional.of(Instant.EPOCH),
-                            Optional.of("before"),
-                            "abc",
-                            1)))
-                    .withFill(Optional.of(fill(MoverUser.RESTORE))));
+                    "0-16383")))
+            .readyNodes(1)
+            .desiredNodes(1)
+            .slotsAssigned(16384)
+            .version(Optional.of("9.1.2"))
+            .endpoint("a.b.svc.cluster.local:6379")
+            .external(Optional.of(
+                    new ExternalAddress("203.0.113.7", "a.example.com:32000", "*.example.com A 203.0.113.7")))
+            .backup(Optional.of(new BackupSummary(
+                    Optional.of(Instant.EPOCH),
+                    Optional.of("nightly"),
+                    Optional.of(Instant.EPOCH),
+                    Optional.of(Instant.EPOCH))))
+            .certificate(Optional.of(new Validity(Instant.EPOCH, Instant.EPOCH.plusSeconds(1))))
+            .config(Optional.of(new AppliedConfig(
+                    new SharedConfig(
+                            "small",
+                            "valkey",
+                            new Catalog.Image(
+                                    "valkey:9",
+                                    "9.1.2",
+                                    List.of(new ServerModule("json", "/json.so", List.of("a: b")))),
+                            Optional.of("1"),
+                            Optional.of("1Gi"),
+                            new TreeMap<>(Map.of("save", "")),
+                            Optional.of(new Exporter(
+                                    "exporter:1",
+                                    "100m",
+                                    "64Mi",
+                                    Optional.of(new Exporter.Login("metrics", "login", "password")))),
+                            new TreeMap<>(Map.of("ValkeyConfig/small", "0123456789abcdef")),
+                            List.of(new Sidecar(
+                                    "proxy", "proxy:1", List.of(), List.of(), List.of(), List.of(), "100m", "64Mi",
+                                    List.of())),
+                            Optional.of(CpuLimit.NONE)),
+                    AppliedConfig.Phase.UPDATING,
+                    List.of("ValkeyConfig/small"))))
+            .binding(Optional.of("a-app"))
+            .unusedVolumes(List.of(new UnusedVolume(
+                    "a-00001-00002", new ShardId(0), UnusedVolume.Writes.NONE, Optional.of(Instant.EPOCH))))
+            .restoreRequest(Optional.of(new RestoreRequest(
+                    "nightly uid 1970-01-01T00:00:00Z",
+                    RestoreRequest.State.BACKING_UP,
+                    "backing up",
+                    Optional.of(Instant.EPOCH),
+                    Optional.of("before"),
+                    "abc",
+                    1)))
+            .fill(Optional.of(fill(MoverUser.RESTORE)))
+            .build();
 
     private static Fill fill(MoverUser user) {
         return new Fill(
@@ -300,7 +296,7 @@ class SchemaTest {
         cluster.putAll(ResourceEncoder.formed(Instant.EPOCH));
         cluster.put("nextSteps", List.of("wait"));
         Map<String, Object> importing = new HashMap<>();
-        BackupEncoder.addTo(importing, StatusDetails.NONE.withFill(Optional.of(fill(MoverUser.IMPORT))));
+        BackupEncoder.addTo(importing, STATUS.withFill(Optional.of(fill(MoverUser.IMPORT))));
         cluster.put("import", importing.get("import"));
         Optional<Reading> reading = Optional.of(new Reading(1, 2, 3, 4));
         Findings findings = Findings.NONE.withBefore(reading).withAfter(reading).withFullCacheShards(Optional.of(1));

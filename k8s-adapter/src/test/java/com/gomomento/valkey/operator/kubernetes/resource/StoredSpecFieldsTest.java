@@ -60,18 +60,8 @@ class StoredSpecFieldsTest {
             Optional.of(Fingerprint.of("files")));
 
     private static CustomObject written(CustomObject cluster, StoredSpec stored) {
-        ClusterStatus status = new ClusterStatus(
-                        ClusterState.INVALID,
-                        "",
-                        cluster.generation(),
-                        List.of(),
-                        0,
-                        List.of(),
-                        0,
-                        0,
-                        0,
-                        Optional.empty(),
-                        "")
+        ClusterStatus status = ClusterStatus.builder(ClusterState.INVALID, cluster.generation())
+                .build()
                 .withSpecInForce(Optional.of(stored));
         return Manifests.with(cluster, "status", ResourceEncoder.clusterStatus(status, cluster, Instant.EPOCH));
     }
@@ -103,10 +93,7 @@ class StoredSpecFieldsTest {
     void everyFieldButTheUsersIsReadBack() {
         CustomObject cluster = written(CLUSTER, STORED);
 
-        assertThat(ResourceDecoder.clusterStatus(cluster)
-                        .orElseThrow()
-                        .details()
-                        .specInForce())
+        assertThat(ResourceDecoder.clusterStatus(cluster).orElseThrow().specInForce())
                 .contains(STORED);
         assertThat(STORED.declaration().shards()).isEqualTo(5);
         assertThat(String.valueOf(cluster.content().get("status"))).doesNotContain("aaaa", "paused");
@@ -158,10 +145,7 @@ class StoredSpecFieldsTest {
                 "status",
                 Map.of("specInForce", List.of(Map.of("observedGeneration", 4, "spec", "x"))));
 
-        assertThat(ResourceDecoder.clusterStatus(cluster)
-                        .orElseThrow()
-                        .details()
-                        .specInForce())
+        assertThat(ResourceDecoder.clusterStatus(cluster).orElseThrow().specInForce())
                 .isEmpty();
     }
 }

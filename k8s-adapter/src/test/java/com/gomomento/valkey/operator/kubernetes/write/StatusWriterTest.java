@@ -109,18 +109,12 @@ class StatusWriterTest {
     }
 
     private static ClusterStatus status(String message) {
-        return new ClusterStatus(
-                ClusterState.CREATING,
-                message,
-                1,
-                List.of(),
-                0,
-                List.of(),
-                0,
-                6,
-                0,
-                Optional.of("9.1.2"),
-                "orders.shop.svc.cluster.local:6379");
+        return ClusterStatus.builder(ClusterState.CREATING, 1)
+                .message(message)
+                .desiredNodes(6)
+                .version(Optional.of("9.1.2"))
+                .endpoint("orders.shop.svc.cluster.local:6379")
+                .build();
     }
 
     private ActionResult publish(Optional<ClusterStatus> observed, String message) {
@@ -170,18 +164,15 @@ class StatusWriterTest {
         dropsSlots = true;
         ClusterStatus.Node node = new ClusterStatus.Node(
                 new NodeName("orders-1a2b3"), new ShardId(0), Optional.empty(), Lifecycle.ACTIVE, true, "0-16383");
-        ClusterStatus status = new ClusterStatus(
-                ClusterState.ACTIVE,
-                "",
-                1,
-                List.of(),
-                1,
-                List.of(node),
-                1,
-                1,
-                16384,
-                Optional.of("9.1.2"),
-                "orders:6379");
+        ClusterStatus status = ClusterStatus.builder(ClusterState.ACTIVE, 1)
+                .shards(1)
+                .nodes(List.of(node))
+                .readyNodes(1)
+                .desiredNodes(1)
+                .slotsAssigned(16384)
+                .version(Optional.of("9.1.2"))
+                .endpoint("orders:6379")
+                .build();
         assertThat(publish(Optional.empty(), status)).isEqualTo(new ActionResult.Applied());
     }
 

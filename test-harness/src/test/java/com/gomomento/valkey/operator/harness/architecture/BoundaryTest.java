@@ -174,7 +174,7 @@ class BoundaryTest {
             .doNotHaveSimpleName("StatusWithoutSpec")
             .should()
             .dependOnClassesThat()
-            .haveNameMatching(".*\\.(ClusterDeclaration|DeclarationDetails)")
+            .haveNameMatching(".*\\.ClusterDeclaration")
             .because("rules read Situation.spec() and Situation.metadata()");
 
     @ArchTest

@@ -167,7 +167,7 @@ final class ApiContent {
     }
 
     private static ClusterStatus status(int value) {
-        return new ClusterStatus(STATES.get(value), "", 1, List.of(), 0, List.of(), 0, 0, 0, Optional.empty(), "");
+        return ClusterStatus.builder(STATES.get(value), 1).build();
     }
 
     private static SortedMap<String, String> marks(int value) {

@@ -34,7 +34,6 @@ import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ExternalAddress;
-import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import com.gomomento.valkey.operator.kubernetes.resource.CustomObject;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceDecoder;
@@ -61,13 +60,12 @@ class CustomResourcesIT {
 
     private static final Instant NOW = Instant.parse("2026-11-30T12:00:00Z");
 
-    private static final ClusterStatus STATUS = new ClusterStatus(
-            ClusterState.UPDATING,
-            "shard 1 waits for its replica",
-            4,
-            List.of(new ClusterStatus.Condition("Ready", false, "ReplicaMissing", "shard 1 waits for its replica")),
-            2,
-            List.of(
+    private static final ClusterStatus STATUS = ClusterStatus.builder(ClusterState.UPDATING, 4)
+            .message("shard 1 waits for its replica")
+            .conditions(List.of(
+                    new ClusterStatus.Condition("Ready", false, "ReplicaMissing", "shard 1 waits for its replica")))
+            .shards(2)
+            .nodes(List.of(
                     new ClusterStatus.Node(
                             new NodeName("orders-0a1b2"),
                             new ShardId(0),
@@ -75,69 +73,70 @@ class CustomResourcesIT {
                             Lifecycle.ACTIVE,
                             true),
                     new ClusterStatus.Node(
-                            new NodeName("orders-1a1b2"), new ShardId(1), Optional.empty(), Lifecycle.JOINING, false)),
-            1,
-            2,
-            16384,
-            Optional.of("9.1.0"),
-            "orders.shop.svc.cluster.local:6379",
-            StatusDetails.NONE
-                    .withCertificate(Optional.of(new Validity(NOW, NOW.plusSeconds(60))))
-                    .withConfig(Optional.of(new AppliedConfig(
-                            new SharedConfig(
-                                    "small",
-                                    "valkey-9-1",
-                                    new Catalog.Image(
-                                            "valkey/valkey:9.1.0",
-                                            "9.1.0",
-                                            List.of(new ServerModule("json", "/lib/json.so", List.of("a")))),
-                                    Optional.of("500m"),
-                                    Optional.of("1Gi"),
-                                    new TreeMap<>(Map.of("databases", "3")),
-                                    Optional.of(new Exporter(
-                                            "exporter:1",
-                                            "100m",
-                                            "64Mi",
-                                            Optional.of(new Exporter.Login("watch", "login", "password")))),
-                                    new TreeMap<>(Map.of("ValkeyConfig/small", "0a1b2c3d")),
-                                    List.of(new Sidecar(
-                                            "proxy",
-                                            "proxy:1",
-                                            List.of("proxy"),
-                                            List.of(),
-                                            List.of(),
-                                            List.of(),
-                                            "100m",
-                                            "64Mi",
-                                            List.of()))),
-                            AppliedConfig.Phase.UPDATING,
-                            List.of("ValkeyConfig/small"))))
-                    .withExternal(Optional.of(new ExternalAddress(
-                            "203.0.113.7", "orders.example.com:32000", "*.example.com A 203.0.113.7")))
-                    .withBackup(Optional.of(new BackupSummary(
-                            Optional.of(NOW), Optional.of("nightly"), Optional.of(NOW), Optional.of(NOW))))
-                    .withRestoreRequest(Optional.of(new RestoreRequest(
-                            "nightly uid 2026-11-30T12:00:00Z",
-                            RestoreRequest.State.BACKING_UP,
-                            "backing up",
-                            Optional.of(NOW),
-                            Optional.of("before"),
-                            "abc",
-                            1,
-                            new RestoreRequest.Attempt(2, "def", true))))
-                    .withFill(Optional.of(new Fill(
-                            MoverUser.RESTORE,
-                            Optional.of(new Fill.Lost(SlotSet.share(1, 2), List.of(new ShardId(1)))),
-                            Fill.State.RUNNING,
-                            "restoring",
-                            Optional.of("nightly"),
-                            new Fill.Attempt(2, "abc", 1, Optional.of(NOW)),
-                            new MoverReport.Progress(1, 2, 1L << 40, 4, 5, Optional.of(NOW)),
-                            Optional.of(new Fill.InPlace(
-                                    new Store(new Store.Volume("backups"), Optional.of("mover")),
-                                    Optional.of("uid"),
-                                    "before",
-                                    Optional.of(NOW)))))));
+                            new NodeName("orders-1a1b2"), new ShardId(1), Optional.empty(), Lifecycle.JOINING, false)))
+            .readyNodes(1)
+            .desiredNodes(2)
+            .slotsAssigned(16384)
+            .version(Optional.of("9.1.0"))
+            .endpoint("orders.shop.svc.cluster.local:6379")
+            .certificate(Optional.of(new Validity(NOW, NOW.plusSeconds(60))))
+            .config(Optional.of(new AppliedConfig(
+                    new SharedConfig(
+                            "small",
+                            "valkey-9-1",
+                            new Catalog.Image(
+                                    "valkey/valkey:9.1.0",
+                                    "9.1.0",
+                                    List.of(new ServerModule("json", "/lib/json.so", List.of("a")))),
+                            Optional.of("500m"),
+                            Optional.of("1Gi"),
+                            new TreeMap<>(Map.of("databases", "3")),
+                            Optional.of(new Exporter(
+                                    "exporter:1",
+                                    "100m",
+                                    "64Mi",
+                                    Optional.of(new Exporter.Login("watch", "login", "password")))),
+                            new TreeMap<>(Map.of("ValkeyConfig/small", "0a1b2c3d")),
+                            List.of(new Sidecar(
+                                    "proxy",
+                                    "proxy:1",
+                                    List.of("proxy"),
+                                    List.of(),
+                                    List.of(),
+                                    List.of(),
+                                    "100m",
+                                    "64Mi",
+                                    List.of())),
+                            Optional.empty()),
+                    AppliedConfig.Phase.UPDATING,
+                    List.of("ValkeyConfig/small"))))
+            .external(Optional.of(
+                    new ExternalAddress("203.0.113.7", "orders.example.com:32000", "*.example.com A 203.0.113.7")))
+            .backup(Optional.of(
+                    new BackupSummary(Optional.of(NOW), Optional.of("nightly"), Optional.of(NOW), Optional.of(NOW))))
+            .restoreRequest(Optional.of(new RestoreRequest(
+                    "nightly uid 2026-11-30T12:00:00Z",
+                    RestoreRequest.State.BACKING_UP,
+                    "backing up",
+                    Optional.of(NOW),
+                    Optional.of("before"),
+                    "abc",
+                    1,
+                    new RestoreRequest.Attempt(2, "def", true))))
+            .fill(Optional.of(new Fill(
+                    MoverUser.RESTORE,
+                    Optional.of(new Fill.Lost(SlotSet.share(1, 2), List.of(new ShardId(1)))),
+                    Fill.State.RUNNING,
+                    "restoring",
+                    Optional.of("nightly"),
+                    new Fill.Attempt(2, "abc", 1, Optional.of(NOW)),
+                    new MoverReport.Progress(1, 2, 1L << 40, 4, 5, Optional.of(NOW)),
+                    Optional.of(new Fill.InPlace(
+                            new Store(new Store.Volume("backups"), Optional.of("mover")),
+                            Optional.of("uid"),
+                            "before",
+                            Optional.of(NOW))))))
+            .build();
 
     private static CustomResourceApi api;
 

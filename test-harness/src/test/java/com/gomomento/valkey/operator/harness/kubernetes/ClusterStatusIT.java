@@ -175,18 +175,14 @@ class ClusterStatusIT extends SharedBed {
     }
 
     private static ClusterStatus status(String message) {
-        return new ClusterStatus(
-                ClusterState.CREATING,
-                message,
-                1,
-                List.of(new ClusterStatus.Condition("Ready", false, "Creating", message)),
-                0,
-                List.of(new ClusterStatus.Node(
-                        new NodeName("told-00001"), new ShardId(0), Optional.empty(), Lifecycle.JOINING, false)),
-                0,
-                1,
-                0,
-                Optional.of("9.1.0"),
-                "told.shop.svc.cluster.local:6379");
+        return ClusterStatus.builder(ClusterState.CREATING, 1)
+                .message(message)
+                .conditions(List.of(new ClusterStatus.Condition("Ready", false, "Creating", message)))
+                .nodes(List.of(new ClusterStatus.Node(
+                        new NodeName("told-00001"), new ShardId(0), Optional.empty(), Lifecycle.JOINING, false)))
+                .desiredNodes(1)
+                .version(Optional.of("9.1.0"))
+                .endpoint("told.shop.svc.cluster.local:6379")
+                .build();
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Placement;
@@ -81,7 +82,8 @@ record TestCluster(Fabric8KubernetesPort port, ClusterKey key) {
                 ServerVersion.parse("9.1.2"),
                 new Resources("500m", "64Mi", 64L << 20),
                 new TreeMap<>());
-        ClusterSpec spec = new ClusterSpec(key, 1, 1, 0, server, Placement.ANYWHERE, List.of(), new TreeMap<>());
+        ClusterSpec spec =
+                new ClusterSpec(key, 1, 1, 0, server, Placement.ANYWHERE, List.of(), new TreeMap<>(), Endpoint.PLAIN);
         return new CreateMember(
                 name(suffix),
                 new ShardId(0),

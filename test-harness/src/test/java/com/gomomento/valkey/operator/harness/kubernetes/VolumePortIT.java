@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ class VolumePortIT extends SharedBed {
     @Test
     void aNewMemberGetsOneClaimEvenIfItsPodIsCreatedTwice() throws Exception {
         TestCluster cluster = bed.cluster(port, "fresh");
-        CreateMember member = cluster.member("00001").on(new MemberVolume.Empty(STORAGE, false));
+        CreateMember member = cluster.member("00001").on(new MemberVolume.Empty(STORAGE, false, Optional.empty()));
 
         assertThat(cluster.run(member)).isEqualTo(APPLIED);
         assertThat(cluster.run(member)).isEqualTo(ALREADY_DONE);
@@ -51,7 +52,7 @@ class VolumePortIT extends SharedBed {
         Volume volume = volume(cluster);
         assertThat(volume.name())
                 .isEqualTo(Volume.nameOf(member.name(), cluster.node(member).uid()));
-        assertThat(cluster.pod(member).details().volume()).contains(volume.name());
+        assertThat(cluster.pod(member).volume()).contains(volume.name());
         assertThat(volume.owner()).isEmpty();
         assertThat(volume.requestedBytes()).isEqualTo(1L << 30);
         assertThat(VolumeNotes.text(volume, VolumeNotes.CLUSTER))
@@ -145,8 +146,7 @@ class VolumePortIT extends SharedBed {
         Start start = new Start(volume.name(), "stamp", Instant.EPOCH, 0, position, 7, List.of(), SlotSet.of(2));
         CreateMember heir = cluster.member("00002").on(new MemberVolume.Old(start, Storage.Fsync.ALWAYS));
         assertThat(cluster.run(heir)).isEqualTo(APPLIED);
-        assertThat(cluster.pod(heir).details().volume())
-                .contains(volume(cluster).name());
+        assertThat(cluster.pod(heir).volume()).contains(volume(cluster).name());
         assertThat(bed.admin()
                         .pods()
                         .inNamespace(limited)
@@ -158,7 +158,7 @@ class VolumePortIT extends SharedBed {
     }
 
     private static TestCluster withVolume(TestCluster cluster) {
-        assertThat(cluster.run(cluster.member("00001").on(new MemberVolume.Empty(STORAGE, false))))
+        assertThat(cluster.run(cluster.member("00001").on(new MemberVolume.Empty(STORAGE, false, Optional.empty()))))
                 .isEqualTo(APPLIED);
         return cluster;
     }

@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.access.TlsSecret;
 import com.gomomento.valkey.operator.core.declare.CaSource;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.Reach;
@@ -59,9 +58,8 @@ final class IssuerShapes {
         ClusterDeclaration cluster = ClusterDeclaration.builder(new ClusterKey("shop", "cache"), "uid", "small", 1, 0)
                 .tlsSecret(Optional.of("s"))
                 .tls(new Tls(clientAuth, false))
-                .details(DeclarationDetails.NONE
-                        .withCaSource(source)
-                        .withReach(mode == ClusterMode.STANDALONE ? Reach.STANDALONE : Reach.DEFAULT))
+                .caSource(source)
+                .reach(mode == ClusterMode.STANDALONE ? Reach.STANDALONE : Reach.DEFAULT)
                 .build();
         SortedMap<String, Catalog.Secret> secrets = new TreeMap<>();
         objects.forEach((name, data) -> secrets.put(name, new Catalog.Secret(new TreeMap<>(data))));

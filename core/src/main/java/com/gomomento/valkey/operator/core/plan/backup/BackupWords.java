@@ -71,7 +71,7 @@ final class BackupWords {
         Instant loss = situation
                 .cluster()
                 .published()
-                .flatMap(status -> status.details().backup())
+                .flatMap(status -> status.backup())
                 .flatMap(BackupSummary::lastLoss)
                 .orElse(situation.now());
         long seconds = Math.max(0, Duration.between(takenAt, loss).toSeconds());

@@ -53,7 +53,7 @@ public final class Expiry {
 
     private static Stream<Backup> expired(
             BackupSpec.Retention retention, List<Backup> good, ClusterStatus status, Instant now) {
-        Optional<Instant> loss = status.details().backup().flatMap(BackupSummary::lastLoss);
+        Optional<Instant> loss = status.backup().flatMap(BackupSummary::lastLoss);
         List<Backup> beforeDrop = KeyDrop.latest(good).map(KeyDrop::earlier).orElse(List.of());
         // Backups that are kept anyway don't count towards the retention. Nor do restored ValkeyBackups, because their
         // files may be gone.

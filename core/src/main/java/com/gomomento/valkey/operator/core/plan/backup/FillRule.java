@@ -54,10 +54,7 @@ public final class FillRule implements Rule.Repair {
         if (draft.volumes().inherits()) {
             return;
         }
-        Optional<Fill> before = situation
-                .cluster()
-                .published()
-                .flatMap(status -> status.details().fill());
+        Optional<Fill> before = situation.cluster().published().flatMap(status -> status.fill());
         Optional<Fill> after = needed(draft.fill().next(), situation, draft)
                 .map(fill -> fill.isUnfinished() ? next(fill, situation, draft) : fill);
         draft.fill().publish(after);

@@ -131,7 +131,7 @@ public record Member(
      * </ol>
      */
     private static boolean isHeldBack(NodeRecord record, PodView pod, Reachable answer) {
-        if (pod.details().volume().isEmpty()) {
+        if (pod.volume().isEmpty()) {
             return false;
         }
         boolean unbound = !record.uid().equals(UNRECORDED)
@@ -216,7 +216,7 @@ public record Member(
 
     /** True if an inquiry has found its Kubernetes node lost. Kubernetes may still call its pod Ready. */
     public boolean isOnLostNode() {
-        return !live() && pod.flatMap(view -> view.details().nodeSilence()).isPresent();
+        return !live() && pod.flatMap(view -> view.nodeSilence()).isPresent();
     }
 
     /** True if the Kubernetes node accepts connections to the server, but the server does nothing. */
@@ -356,7 +356,7 @@ public record Member(
 
     /** True if its pod keeps the server's files on a volume. */
     public boolean hasVolume() {
-        return pod.flatMap(view -> view.details().volume()).isPresent();
+        return pod.flatMap(view -> view.volume()).isPresent();
     }
 
     /** Returns how its pod has taken over the volume of an earlier member, if it has. */

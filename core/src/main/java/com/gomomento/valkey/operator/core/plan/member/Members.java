@@ -155,27 +155,10 @@ public final class Members {
         }
         boolean unreachable =
                 unready.get().taints().stream().anyMatch(taint -> taint.key().equals("node.kubernetes.io/unreachable"));
-        return new PodView(
-                pod.name(),
-                pod.uid(),
-                pod.version(),
-                pod.shard(),
-                pod.phase(),
-                pod.ready() && !unreachable,
-                pod.unreadySince(),
-                pod.deadline(),
-                pod.machine(),
-                pod.ip(),
-                pod.createdAt(),
-                pod.template(),
-                pod.image(),
-                pod.trouble(),
-                Optional.empty(),
-                pod.labels(),
-                pod.annotations(),
-                pod.sizing(),
-                pod.tolerations(),
-                pod.details());
+        return pod.with()
+                .ready(pod.ready() && !unreachable)
+                .exit(Optional.empty())
+                .build();
     }
 
     private static int freeOrdinal(SortedMap<NodeName, Member> members, ShardId shard) {

@@ -77,26 +77,6 @@ public final class UnwritablePods {
     private static PodView annotated(PodView pod, SortedMap<String, String> notes) {
         SortedMap<String, String> annotations = new TreeMap<>(pod.annotations());
         annotations.putAll(notes);
-        return new PodView(
-                pod.name(),
-                pod.uid(),
-                pod.version(),
-                pod.shard(),
-                pod.phase(),
-                pod.ready(),
-                pod.unreadySince(),
-                pod.deadline(),
-                pod.machine(),
-                pod.ip(),
-                pod.createdAt(),
-                pod.template(),
-                pod.image(),
-                pod.trouble(),
-                pod.exit(),
-                pod.labels(),
-                annotations,
-                pod.sizing(),
-                pod.tolerations(),
-                pod.details());
+        return pod.with().annotations(annotations).build();
     }
 }

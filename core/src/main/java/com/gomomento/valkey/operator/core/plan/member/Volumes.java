@@ -56,7 +56,7 @@ public final class Volumes {
         for (Member member : members.values()) {
             // A member without a pod is about to get one, or its server may have outlived it.
             Optional<Volume> volume = kubernetes.pods().containsKey(member.name())
-                    ? member.pod().flatMap(pod -> pod.details().volume()).flatMap(this::named)
+                    ? member.pod().flatMap(pod -> pod.volume()).flatMap(this::named)
                     : Optional.ofNullable(byNotedMember.get(member.name().value()));
             volume.ifPresent(its -> {
                 byMember.put(member.name(), its);

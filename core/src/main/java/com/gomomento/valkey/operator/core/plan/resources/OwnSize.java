@@ -95,7 +95,7 @@ record OwnSize(Member member, PodView pod, Sizing sizing, PodLimits limits, Situ
         Limits least = new Limits(
                 Math.max(asked.cpuMillis(), Math.min(made.cpuMillis(), own.cpuMillis())),
                 Math.max(asked.memoryBytes(), Math.min(made.memoryBytes(), own.memoryBytes())));
-        if (!least.equals(asked) && !pod.details().asCreated() && !noted().setBack()) {
+        if (!least.equals(asked) && !pod.asCreated() && !noted().setBack()) {
             tell(Journal.Level.WARN, "pod was resized by somebody else, setting it back");
             MemberSize.noteSize(pod, least.memoryBytes(), new SizeNote(least, 0, true), draft);
         } else if (asked.cpuMillis() >= made.cpuMillis() && asked.memoryBytes() >= made.memoryBytes()) {

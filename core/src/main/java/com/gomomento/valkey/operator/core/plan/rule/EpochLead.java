@@ -4,7 +4,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Ledger;
-import com.gomomento.valkey.operator.core.plan.LedgerDetails.EpochFloor;
+import com.gomomento.valkey.operator.core.plan.Ledger.EpochFloor;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.BumpEpoch;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -77,7 +77,7 @@ public final class EpochLead {
     }
 
     private static Optional<EpochFloor> remembered(Situation situation) {
-        return situation.ledger().details().epochFloor();
+        return situation.ledger().epochFloor();
     }
 
     /** Returns an epoch that the other partition can't have reached; empty if no server there can get a new epoch. */

@@ -4,7 +4,6 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.AdmissionRefusal;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
-import com.gomomento.valkey.operator.core.plan.MemberDetails;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
@@ -80,16 +79,19 @@ public final class NewMembers {
                 replaces,
                 spec,
                 ServerConfig.template(spec),
-                inputs.accessFile().orElseThrow().fingerprint(),
-                // The successor of a lost member takes any Kubernetes node. It can move on later.
+                inputs.accessFile()
+                        .orElseThrow()
+                        .fingerprint(), // The successor of a lost member takes any Kubernetes node. It can move on
+                // later.
                 replaces.map(old -> situation.members().get(old))
                         .filter(old -> old.live() && !old.outlivesPod())
                         .flatMap(Member::pod)
                         .map(inputs::traps)
                         .orElse(List.of()),
-                MemberDetails.NONE.withUnwritable(
-                        replaces.flatMap(old -> UnwritablePods.refusal(old, situation.ledger()))
-                                .map(AdmissionRefusal::images)));
+                Optional.empty(),
+                false,
+                replaces.flatMap(old -> UnwritablePods.refusal(old, situation.ledger()))
+                        .map(AdmissionRefusal::images));
         return situation
                 .spec()
                 .storage()

@@ -63,9 +63,7 @@ public final class ModuleDrops {
         for (PodView pod : holders) {
             dropped.addAll(dropped(ServerConfig.modules(pod), loaded(observation.report(pod.name())), wanted));
         }
-        if (before.isPresent()
-                && holders.isEmpty()
-                && declaration.details().storage().isPresent()) {
+        if (before.isPresent() && holders.isEmpty() && declaration.storage().isPresent()) {
             List<ModuleLine> named = ModuleLine.in(before.get().server().directives()).stream()
                     .filter(line -> line.name().isPresent())
                     .toList();

@@ -84,9 +84,9 @@ public record PodInputs(
                 Fingerprint.of(templates.fingerprint().hex(), templates.origin().hex(), directivesForNew),
                 cluster.kubernetes().surroundings(),
                 declaration.restartAt().filter(cluster.now()::isAfter),
-                new VolumeFit(declaration.details().storage(), cluster),
-                declaration.details().conventions().usable().serviceAccount(),
-                declaration.details().podIds().filter(PodIds::isUsable),
+                new VolumeFit(declaration.storage(), cluster),
+                declaration.conventions().usable().serviceAccount(),
+                declaration.podIds().filter(PodIds::isUsable),
                 cluster.members().values().stream()
                         .filter(member -> UnwritablePods.needsSuccessor(member, cluster.ledger()))
                         .map(Member::name)

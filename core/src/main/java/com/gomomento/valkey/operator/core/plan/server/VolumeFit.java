@@ -35,7 +35,7 @@ public final class VolumeFit {
         if (pod.terminating()) {
             return false;
         }
-        return storage.isPresent() != pod.details().volume().isPresent()
+        return storage.isPresent() != pod.volume().isPresent()
                 || volume(pod)
                         .filter(volume -> volume.terminating() || hasOtherClass(volume) || cannotGrow(volume))
                         .isPresent();
@@ -51,7 +51,7 @@ public final class VolumeFit {
 
     /** True if a pod waits for a volume that is gone, or that has never existed and differs from the spec. */
     boolean waitsInVain(PodView pod) {
-        if (pod.details().volume().isEmpty() || pod.phase() != PodView.Phase.PENDING) {
+        if (pod.volume().isEmpty() || pod.phase() != PodView.Phase.PENDING) {
             return false;
         }
         return volume(pod)
@@ -103,6 +103,6 @@ public final class VolumeFit {
     }
 
     private Optional<Volume> volume(PodView pod) {
-        return pod.details().volume().flatMap(cluster.volumes()::named);
+        return pod.volume().flatMap(cluster.volumes()::named);
     }
 }

@@ -59,7 +59,7 @@ public final class DataHistory {
         Ancestry whole = situation
                 .cluster()
                 .published()
-                .flatMap(status -> status.details().fill())
+                .flatMap(status -> status.fill())
                 // Without a note, the answer would be lost just when a refill takes this fill's place in the status.
                 .filter(fill ->
                         fill.lost().isEmpty() && kubernetes.details().objects().isPresent())
@@ -165,8 +165,7 @@ public final class DataHistory {
 
     /** Returns the ancestry that {@code spec.bootstrap} gives. */
     private static Ancestry asked(ClusterDeclaration cluster, BackupView view) {
-        return cluster.details()
-                .bootstrap()
+        return cluster.bootstrap()
                 .map(bootstrap -> switch (bootstrap) {
                     case Bootstrap.FromBackup named ->
                         referred(named.name(), view)

@@ -42,7 +42,7 @@ public final class Filling {
 
     /** Like {@link #preparing(Situation)}, by a status. */
     public static Optional<RestoreRequest> preparing(ClusterStatus status) {
-        return status.details().restoreRequest().filter(RestoreRequest::isPreparing);
+        return status.restoreRequest().filter(RestoreRequest::isPreparing);
     }
 
     /** Returns the request for a restore if the published status lets clients only read, because the present data is backed up for it. */

@@ -99,24 +99,24 @@ public final class Spec {
     }
 
     public Optional<Storage> storage() {
-        return declared.details().storage();
+        return declared.storage();
     }
 
     public Optional<BackupSpec> backup() {
-        return declared.details().backup();
+        return declared.backup();
     }
 
     public Optional<Bootstrap> bootstrap() {
-        return declared.details().bootstrap();
+        return declared.bootstrap();
     }
 
     /** Returns {@code spec.failover}, with the longer default of a cluster with volumes. */
     public FailoverPolicy failover() {
-        return declared.details().effectiveFailover();
+        return declared.effectiveFailover();
     }
 
     public MoverResources moverResources() {
-        return declared.details().moverResources();
+        return declared.moverResources();
     }
 
     public SortedMap<String, String> podLabels() {
@@ -129,12 +129,12 @@ public final class Spec {
 
     /** Returns {@code commonLabels} and {@code commonAnnotations}, without those that Kubernetes would refuse. */
     public Metadata commonMetadata() {
-        return declared.details().conventions().usable().common();
+        return declared.conventions().usable().common();
     }
 
     /** False if {@code disruptionBudget} is {@code None}. */
     public boolean hasManagedBudget() {
-        return declared.details().managedBudget();
+        return declared.managedBudget();
     }
 
     public boolean paused() {

@@ -89,8 +89,7 @@ public final class UnreachablePrimary {
         if (!primary.isOnLostNode() || !isMissedWithoutVote(primary, situation)) {
             return false;
         }
-        Duration silence =
-                primary.pod().flatMap(pod -> pod.details().nodeSilence()).orElseThrow();
+        Duration silence = primary.pod().flatMap(pod -> pod.nodeSilence()).orElseThrow();
         // A silent replica may have writes that the other replicas lack, even if it is on the lost Kubernetes node. If
         // the primary's pod were deleted at once, one of the others could take over. The silent replica would then drop
         // those writes in a full sync when the network is back.

@@ -34,10 +34,7 @@ final class BackupHealth {
 
     static Optional<BackupSummary> summary(Situation situation, Draft draft) {
         BackupView view = situation.cluster().kubernetes().backups();
-        Optional<BackupSummary> before = situation
-                .cluster()
-                .published()
-                .flatMap(status -> status.details().backup());
+        Optional<BackupSummary> before = situation.cluster().published().flatMap(status -> status.backup());
         if (before.isEmpty()
                 && view.backups().isEmpty()
                 && situation.spec().backup().isEmpty()) {

@@ -34,10 +34,7 @@ final class CertificateExpiry {
                 .access()
                 .tls()
                 .flatMap(AccessReport.Certificates::firstToExpire)
-                .or(() -> situation
-                        .cluster()
-                        .published()
-                        .flatMap(status -> status.details().certificate()));
+                .or(() -> situation.cluster().published().flatMap(status -> status.certificate()));
     }
 
     static Optional<Condition> of(Optional<ClusterStatus> published) {

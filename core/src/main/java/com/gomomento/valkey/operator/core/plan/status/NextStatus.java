@@ -13,7 +13,6 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus.Condition;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.MemoryRisk;
@@ -49,40 +48,37 @@ public final class NextStatus {
                 .filter(shard -> shard.owner().isPresent()
                         || !situation.missing().servedUnseen(shard).isEmpty())
                 .count();
-        return new ClusterStatus(
-                state,
-                message,
-                situation.metadata().generation(),
-                withState(
+        return ClusterStatus.builder(state, situation.metadata().generation())
+                .message(message)
+                .conditions(withState(
                         state,
                         !situation.hasBeenActive() && !allServed(situation),
                         state == ClusterState.ACTIVE ? Passwords.whereToFind(situation) : message,
-                        conditions(situation, state, backup, draft)),
-                serving,
-                nodes,
-                ready,
-                situation.spec().members(),
-                situation.missing().servedInAll().size(),
-                Optional.of(version(situation)),
-                situation
+                        conditions(situation, state, backup, draft)))
+                .shards(serving)
+                .nodes(nodes)
+                .readyNodes(ready)
+                .desiredNodes(situation.spec().members())
+                .slotsAssigned(situation.missing().servedInAll().size())
+                .version(Optional.of(version(situation)))
+                .endpoint(situation
                                 .spec()
                                 .resolved()
                                 .endpoint()
-                                .clientHost(situation.metadata().key()) + ":" + ServerConfig.CLIENT_PORT,
-                StatusDetails.NONE
-                        .withExternal(ExternalStatus.of(situation))
-                        .withCertificate(CertificateExpiry.validity(situation))
-                        .withBinding(situation
-                                .cluster()
-                                .kubernetes()
-                                .details()
-                                .binding()
-                                .map(_ -> Password.bindingSecret(
-                                        situation.metadata().key())))
-                        .withUnusedVolumes(draft.volumes().kept())
-                        .withBackup(backup)
-                        .withFill(draft.fill().next())
-                        .withRestoreRequest(draft.fill().request()));
+                                .clientHost(situation.metadata().key()) + ":" + ServerConfig.CLIENT_PORT)
+                .external(ExternalStatus.of(situation))
+                .certificate(CertificateExpiry.validity(situation))
+                .binding(situation
+                        .cluster()
+                        .kubernetes()
+                        .details()
+                        .binding()
+                        .map(_ -> Password.bindingSecret(situation.metadata().key())))
+                .unusedVolumes(draft.volumes().kept())
+                .backup(backup)
+                .fill(draft.fill().next())
+                .restoreRequest(draft.fill().request())
+                .build();
     }
 
     /**

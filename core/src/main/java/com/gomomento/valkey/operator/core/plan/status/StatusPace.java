@@ -40,25 +40,16 @@ public record StatusPace(ClusterStatus status, Instant at) {
 
     /** Returns the status without what only people read: its message, the slots of each pod, and a mover's progress. */
     private static ClusterStatus forPrograms(ClusterStatus status) {
-        return new ClusterStatus(
-                status.state(),
-                "",
-                status.observedGeneration(),
-                status.withMessage("").conditions(),
-                status.shards(),
-                status.nodes().stream()
+        return status.with()
+                .message("")
+                .conditions(status.withMessage("").conditions())
+                .nodes(status.nodes().stream()
                         .map(node -> new ClusterStatus.Node(
                                 node.name(), node.shard(), node.role(), node.lifecycle(), node.ready()))
-                        .toList(),
-                status.readyNodes(),
-                status.desiredNodes(),
-                status.slotsAssigned(),
-                status.version(),
-                status.endpoint(),
-                status.details()
-                        .withFill(status.details().fill().map(StatusPace::withoutProgress))
-                        .withRestoreRequest(
-                                status.details().restoreRequest().map(request -> request.in(request.state(), ""))));
+                        .toList())
+                .fill(status.fill().map(StatusPace::withoutProgress))
+                .restoreRequest(status.restoreRequest().map(request -> request.in(request.state(), "")))
+                .build();
     }
 
     /** Returns the fill without its progress. */

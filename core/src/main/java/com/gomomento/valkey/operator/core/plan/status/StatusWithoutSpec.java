@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -81,18 +80,18 @@ public final class StatusWithoutSpec {
                         Availability.withoutServers(published, nodes))
                 .flatMap(Optional::stream)
                 .toList();
-        return new ClusterStatus(
-                ClusterState.INVALID,
-                problem,
-                declaration.generation(),
-                NextStatus.withState(ClusterState.INVALID, creating, problem, kept),
-                published.map(ClusterStatus::shards).orElse(0),
-                nodes,
-                (int) nodes.stream().filter(ClusterStatus.Node::ready).count(),
-                declaration.shards() * (1 + declaration.replicasPerShard()),
-                published.map(ClusterStatus::slotsAssigned).orElse(0),
-                published.flatMap(ClusterStatus::version),
-                published.map(ClusterStatus::endpoint).orElse(endpoint),
-                published.map(ClusterStatus::details).orElse(StatusDetails.NONE));
+        ClusterStatus before = published.orElseGet(() -> ClusterStatus.builder(ClusterState.INVALID, 0)
+                .endpoint(endpoint)
+                .build());
+        return before.with()
+                .state(ClusterState.INVALID)
+                .message(problem)
+                .observedGeneration(declaration.generation())
+                .conditions(NextStatus.withState(ClusterState.INVALID, creating, problem, kept))
+                .nodes(nodes)
+                .readyNodes(
+                        (int) nodes.stream().filter(ClusterStatus.Node::ready).count())
+                .desiredNodes(declaration.shards() * (1 + declaration.replicasPerShard()))
+                .build();
     }
 }

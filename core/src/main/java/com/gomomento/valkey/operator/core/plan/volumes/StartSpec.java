@@ -40,18 +40,11 @@ record StartSpec(Volume volume, Situation situation) {
     /** Returns the new member on this volume. */
     KubernetesAction.CreateMember member(KubernetesAction.CreateMember usual, Start start) {
         ClusterSpec spec = current();
-        KubernetesAction.CreateMember member = new KubernetesAction.CreateMember(
-                        usual.name(),
-                        usual.shard(),
-                        usual.ordinal(),
-                        usual.replaces(),
-                        spec.withPlacement(StartPlacement.despiteDrain(spec.placement(), volume, situation)),
-                        ServerConfig.template(spec),
-                        usual.aclFile(),
-                        usual.avoids(),
-                        usual.details())
+        KubernetesAction.CreateMember member = usual.withSpec(
+                        spec.withPlacement(StartPlacement.despiteDrain(spec.placement(), volume, situation)))
+                .withTemplate(ServerConfig.template(spec))
                 .on(new MemberVolume.Old(start, AppendOnlyFileRule.fsync(situation)));
-        return LoadCheck.isAccepted(volume, situation) ? member.withPartialLoad() : member;
+        return LoadCheck.isAccepted(volume, situation) ? member.withPartialLoad(true) : member;
     }
 
     /** Returns the end of a sentence about the start, if it does not use the spec. */

@@ -74,7 +74,7 @@ public final class VolumeNotesRule implements Rule.Repair {
         return draft.actions().stream().anyMatch(action -> switch (action) {
             case VolumeAction.Delete delete -> delete.volume().equals(volume);
             case KubernetesAction.CreateMember member ->
-                member.details().volume().orElse(null) instanceof MemberVolume.Empty empty
+                member.volume().orElse(null) instanceof MemberVolume.Empty empty
                         && empty.unwritten().equals(Optional.of(volume));
             default -> false;
         });

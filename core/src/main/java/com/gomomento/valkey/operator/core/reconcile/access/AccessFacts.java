@@ -75,9 +75,8 @@ record AccessFacts(
     /** True if the written spec or the one in force takes backups. */
     boolean takesBackups() {
         return declaration
-                .details()
                 .backup()
-                .or(() -> stored.flatMap(valid -> valid.details().backup()))
+                .or(() -> stored.flatMap(valid -> valid.backup()))
                 .isPresent();
     }
 
@@ -121,9 +120,9 @@ record AccessFacts(
     /** True if only a deleted cluster can have closed a member: its pod is older than this cluster, which has never begun a fill. */
     boolean isInherited(NodeName member) {
         Optional<Instant> created = view.details().objects().map(ObjectView::createdAt);
-        return published.flatMap(status -> status.details().fill()).isEmpty()
+        return published.flatMap(status -> status.fill()).isEmpty()
                 && published
-                        .flatMap(status -> status.details().restoreRequest())
+                        .flatMap(status -> status.restoreRequest())
                         .filter(request -> request.attempt().number() > 0)
                         .isEmpty()
                 && created.isPresent()

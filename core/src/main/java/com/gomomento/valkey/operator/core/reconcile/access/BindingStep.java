@@ -109,7 +109,7 @@ record BindingStep(PasswordPort port, AccessFacts facts, GatedSecretWriter secre
             return;
         }
         boolean owned = SpecInForce.eitherOf(owner, facts.published())
-                .flatMap(details -> details.storage().stream())
+                .flatMap(spec -> spec.storage().stream())
                 .noneMatch(storage -> storage.whenDeleted() == Storage.WhenDeleted.RETAIN);
         if (owned != facts.view().details().ownsPassword() && !owner.deleting()) {
             write(

@@ -82,9 +82,7 @@ final class TlsStep {
     AccessReport.Certificates run(ClusterDeclaration inForce, GatedSecretWriter secrets) {
         Instant now = context.now();
         boolean named = inForce.tlsSecret().equals(facts.declaration().tlsSecret())
-                && inForce.details()
-                        .caSource()
-                        .equals(facts.declaration().details().caSource());
+                && inForce.caSource().equals(facts.declaration().caSource());
         Optional<Renewal> renewal = mounted.flatMap(this::renewal);
         Set<NodeName> members = facts.members();
         // A pod of v0.6 can't load these files, so it lags until it is replaced. Its CA stays trusted meanwhile.

@@ -99,12 +99,12 @@ final class UsersStep {
         ClusterDeclaration cluster = facts.declaration();
         if (spec.acl().isEmpty()) {
             boolean unasked = facts.withoutUsers().equals(Optional.of(WithoutUsers.OPEN))
-                    && cluster.details().authentication().isEmpty()
+                    && cluster.authentication().isEmpty()
                     && !DeclaredUsers.isOpenInConfig(cluster, facts.catalog());
             return unasked ? Optional.of(AccessMessages.stillOpen()) : Optional.empty();
         }
         boolean kept = spec.acl().size() > 1
-                && cluster.details().password().isEmpty()
+                && cluster.password().isEmpty()
                 && Password.of(cluster, facts.catalog()).isPresent();
         return kept
                 ? Optional.of(AccessMessages.keptPassword(Password.bindingSecret(cluster.key())))

@@ -1,6 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile.rescue;
 
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.NodeId;
@@ -52,7 +52,7 @@ public final class NodeWatch {
         this.clock = clock;
         // The step has not yet chosen between the written and the stored spec, so the more patient one counts.
         this.policy = SpecInForce.eitherOf(cluster.declaration(), cluster.published())
-                .map(DeclarationDetails::effectiveFailover)
+                .map(ClusterDeclaration::effectiveFailover)
                 .max(Comparator.comparing((FailoverPolicy asked) -> !asked.isFast())
                         .thenComparing(FailoverPolicy::beforeTakeover)
                         .thenComparing(FailoverPolicy::beforeElection))
@@ -100,7 +100,7 @@ public final class NodeWatch {
                 .isPresent();
     }
 
-    /** Returns the observation with {@link PodDetails#nodeSilence} on the pods of the Kubernetes nodes that may be given up. */
+    /** Returns the observation with {@link PodView#nodeSilence} on the pods of the Kubernetes nodes that may be given up. */
     public Observation addFindings(Observation seen) {
         List<Inquiries.Finding> findings = new ArrayList<>();
         for (Inquiries.Finding finding : findings()) {
@@ -121,7 +121,7 @@ public final class NodeWatch {
         for (Inquiries.Finding finding : findings) {
             pods.replaceAll(
                     (name, pod) -> finding.suspicion().covers(name, pod.ip().orElse(""))
-                            ? pod.withDetails(pod.details().withNodeSilence(finding.silence()))
+                            ? pod.withNodeSilence(Optional.of(finding.silence()))
                             : pod);
         }
         return new Observation(seen.kubernetes().withPods(pods), seen.reports(), seen.access());

@@ -24,7 +24,7 @@ public final class ScriptKills {
     /** Returns the observation, with {@link NodeReport.Unreachable#UNKILLABLE} for each server that has refused. */
     public static Observation run(
             Context context, ValkeyPort valkey, KubernetesPort.Present cluster, Observation seen, Ledger ledger) {
-        Map<NodeName, Instant> busy = ledger.details().busySince();
+        Map<NodeName, Instant> busy = ledger.busySince();
         if (busy.isEmpty() || !ChangeGate.isOpen(cluster.declaration())) {
             return seen;
         }

@@ -82,7 +82,7 @@ public final class ChangeGate {
                         .filter(Backup::isGood)
                         .map(Backup::name)
                         .toList(),
-                cluster.published().flatMap(status -> status.details().backup()).flatMap(BackupSummary::lastLoss),
+                cluster.published().flatMap(status -> status.backup()).flatMap(BackupSummary::lastLoss),
                 cluster.published().flatMap(ClusterStatus::readOnlyRequest).map(RestoreRequest::attempt),
                 cluster.published()
                         .flatMap(ClusterStatus::unfinishedFill)

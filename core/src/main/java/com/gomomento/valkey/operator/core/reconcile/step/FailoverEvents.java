@@ -67,7 +67,7 @@ public final class FailoverEvents {
         for (ClusterStatus.Node former : inRole(before, Role.PRIMARY)
                 .filter(node -> owner(before, node).orElse(node.name()).equals(node.name()))
                 .toList()) {
-            long seconds = ledger.details().secondsOfDowntime(former.name()).orElse(0L);
+            long seconds = ledger.secondsOfDowntime(former.name()).orElse(0L);
             Optional<ClusterStatus.Node> heir = heirs(before, after)
                     .filter(node -> node.shard().equals(former.shard()))
                     .findFirst();

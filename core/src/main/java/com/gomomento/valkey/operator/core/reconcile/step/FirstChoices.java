@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 import com.gomomento.valkey.operator.core.access.Binding;
 import com.gomomento.valkey.operator.core.access.BusPolicy;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
 import com.gomomento.valkey.operator.core.declare.DefaultConfig;
 import com.gomomento.valkey.operator.core.declare.Password;
@@ -99,10 +98,10 @@ public final class FirstChoices {
     private void notePassword() {
         ClusterDeclaration owner = cluster.declaration();
         boolean noted = owner.requests().containsKey(Password.IMPLIED);
-        if (owner.details().password().isPresent()) {
+        if (owner.password().isPresent()) {
             if (noted
                     && WithoutUsers.lastValid(cluster)
-                            .flatMap(DeclarationDetails::password)
+                            .flatMap(ClusterDeclaration::password)
                             .isPresent()) {
                 imply(Optional.empty());
             }
@@ -128,7 +127,7 @@ public final class FirstChoices {
     private boolean keepOwnPassword() {
         ClusterDeclaration owner = cluster.declaration();
         Optional<SecretText> own = WithoutUsers.lastValid(cluster)
-                .flatMap(DeclarationDetails::password)
+                .flatMap(ClusterDeclaration::password)
                 .flatMap(Password::secretRef)
                 .flatMap(_ -> cluster.view().details().binding())
                 .flatMap(Binding::password);
@@ -177,7 +176,7 @@ public final class FirstChoices {
         }
         // If somebody has deleted the Secret, applications still use its password. A new one would lock them out.
         boolean wasGenerated = WithoutUsers.lastValid(cluster)
-                .flatMap(DeclarationDetails::password)
+                .flatMap(ClusterDeclaration::password)
                 .flatMap(Password::secretRef)
                 .isEmpty();
         Optional<SecretText> known =

@@ -5,7 +5,6 @@ import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.LeftoverPlanner;
 import com.gomomento.valkey.operator.core.plan.ObjectAction;
-import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
@@ -58,18 +57,20 @@ public final class LeftoverStep {
         present.published()
                 .flatMap(told -> told.condition(ClusterStatus.DATA_LOST))
                 .ifPresent(conditions::add);
-        return new ClusterStatus(
-                state,
-                message,
-                cluster.generation(),
-                List.copyOf(conditions),
-                0,
-                List.of(),
-                0,
-                cluster.shards() * (1 + cluster.replicasPerShard()),
-                0,
-                Optional.empty(),
-                "",
-                present.published().map(ClusterStatus::details).orElse(StatusDetails.NONE));
+        ClusterStatus before = present.published()
+                .orElseGet(() -> ClusterStatus.builder(state, 0).build());
+        return before.with()
+                .state(state)
+                .message(message)
+                .observedGeneration(cluster.generation())
+                .conditions(List.copyOf(conditions))
+                .shards(0)
+                .nodes(List.of())
+                .readyNodes(0)
+                .desiredNodes(cluster.shards() * (1 + cluster.replicasPerShard()))
+                .slotsAssigned(0)
+                .version(Optional.empty())
+                .endpoint("")
+                .build();
     }
 }

@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.declare.Authentication;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
@@ -18,7 +18,7 @@ public final class PortNeeds {
 
     /** Returns the message for the first feature that a cluster uses and that the ports can't serve. */
     public static Optional<String> unmet(Present cluster, KubernetesPort kubernetes, ValkeyPort valkey) {
-        DeclarationDetails spec = cluster.declaration().details();
+        ClusterDeclaration spec = cluster.declaration();
         boolean seesServices = cluster.view().details().clientObjects().isPresent();
         boolean seesVolumes = cluster.view().details().volumes().isPresent();
         boolean missesVolumes = !seesVolumes && hasVolumes(cluster);
@@ -62,6 +62,6 @@ public final class PortNeeds {
         return SpecInForce.eitherOf(cluster.declaration(), cluster.published())
                         .anyMatch(spec -> spec.storage().isPresent())
                 || cluster.view().pods().values().stream()
-                        .anyMatch(pod -> pod.details().volume().isPresent());
+                        .anyMatch(pod -> pod.volume().isPresent());
     }
 }

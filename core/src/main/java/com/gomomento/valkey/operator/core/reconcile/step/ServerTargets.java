@@ -78,7 +78,7 @@ public final class ServerTargets {
             if (runs && pod.ip().isPresent()) {
                 List<Object> kind = List.of(
                         Optional.ofNullable(pod.annotations().get(Markers.DIRECTIVES)),
-                        pod.details().volume().isPresent(),
+                        pod.volume().isPresent(),
                         pod.annotations().containsKey(Start.ANNOTATION));
                 SortedSet<String> directives = directivesByKind.computeIfAbsent(
                         kind, _ -> ServerConfig.directivesOf(pod, spec, view.clientObjects()));

@@ -29,8 +29,7 @@ public final class TurningPoints {
             events.addAll(FailoverEvents.briefOutages(last, after, plan.ledger()));
             ofRestore(last, after).ifPresent(events::add);
         });
-        ofRestoreRequest(before.flatMap(last -> last.details().restoreRequest()), after)
-                .ifPresent(events::add);
+        ofRestoreRequest(before.flatMap(last -> last.restoreRequest()), after).ifPresent(events::add);
         List<ClusterStatus.Condition> known =
                 before.map(ClusterStatus::conditions).orElse(List.of());
         after.conditions().stream()
@@ -74,11 +73,10 @@ public final class TurningPoints {
 
     /** Tells the end of a new cluster's restore, or of a refill. */
     private static Optional<ClusterEvent> ofRestore(ClusterStatus before, ClusterStatus after) {
-        if (before.details().fill().filter(Fill::isUnfinished).isEmpty()) {
+        if (before.fill().filter(Fill::isUnfinished).isEmpty()) {
             return Optional.empty();
         }
-        return after.details()
-                .fill()
+        return after.fill()
                 .filter(now -> now.user() == MoverUser.RESTORE && now.inPlace().isEmpty() && !now.isUnfinished())
                 .map(now -> new ClusterEvent(
                         false,
@@ -89,8 +87,7 @@ public final class TurningPoints {
     }
 
     private static Optional<ClusterEvent> ofRestoreRequest(Optional<RestoreRequest> before, ClusterStatus after) {
-        return after.details()
-                .restoreRequest()
+        return after.restoreRequest()
                 .filter(now -> before.filter(was -> was.text().equals(now.text()) && was.state() == now.state())
                         .isEmpty())
                 .flatMap(now -> switch (now.state()) {

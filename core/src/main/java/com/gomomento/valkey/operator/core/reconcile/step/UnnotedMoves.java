@@ -37,7 +37,7 @@ record UnnotedMoves(Observation observation, Map<Action, ActionResult> results) 
     private Optional<Volume> volumeOfSource(ValkeyAction.MoveSlots move) {
         KubernetesView view = observation.kubernetes();
         return Optional.ofNullable(view.pods().get(move.node()))
-                .flatMap(pod -> pod.details().volume())
+                .flatMap(pod -> pod.volume())
                 .map(name -> view.volumes().volumes().get(name))
                 .filter(volume -> !volume.terminating());
     }

@@ -2,9 +2,10 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.declare.Authentication;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
 import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.declare.StoredSpec;
 import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
@@ -35,12 +36,12 @@ public enum WithoutUsers {
 
     /** Decides for a cluster. {@code remembered} is the ACL file that was stored last. */
     public static WithoutUsers of(Present cluster, Optional<AclFile> remembered) {
-        Optional<Authentication> written = cluster.declaration().details().authentication();
+        Optional<Authentication> written = cluster.declaration().authentication();
         if (written.isPresent()) {
             return written.get() == Authentication.NONE ? OPEN : PASSWORD;
         }
         boolean hadTheField =
-                lastValid(cluster).flatMap(DeclarationDetails::authentication).isPresent();
+                lastValid(cluster).flatMap(ClusterDeclaration::authentication).isPresent();
         if (hadTheField || hasHadPassword(cluster)) {
             return PASSWORD;
         }
@@ -58,12 +59,11 @@ public enum WithoutUsers {
     static boolean hasHadPassword(Present cluster) {
         return cluster.declaration().requests().containsKey(Password.IMPLIED)
                 || cluster.view().details().binding().isPresent()
-                || lastValid(cluster).flatMap(DeclarationDetails::password).isPresent();
+                || lastValid(cluster).flatMap(ClusterDeclaration::password).isPresent();
     }
 
-    static Optional<DeclarationDetails> lastValid(Present cluster) {
-        return SpecInForce.stored(cluster.published())
-                .map(spec -> spec.declaration().details());
+    static Optional<ClusterDeclaration> lastValid(Present cluster) {
+        return SpecInForce.stored(cluster.published()).map(StoredSpec::declaration);
     }
 
     private static WithoutUsers ofFile(AclFile file, List<PodView> pods) {
@@ -83,9 +83,8 @@ public enum WithoutUsers {
 
     private static WithoutUsers atCreation(Present cluster) {
         List<Volume> volumes = cluster.view().volumes().volumes().values().stream()
-                .filter(volume -> cluster.declaration().details().storage().isPresent()
-                        && volume.bound()
-                        && !volume.terminating())
+                .filter(volume ->
+                        cluster.declaration().storage().isPresent() && volume.bound() && !volume.terminating())
                 .toList();
         boolean open = volumes.isEmpty()
                 ? cluster.view().records().isEmpty()

@@ -104,10 +104,10 @@ class TlsStepTest implements TlsPort {
         issue("new", "brief");
         obstacles.put(last, Reload.MISSING);
         steps(10);
-        assertThat(cluster.status.orElseThrow().details().certificate()).contains(new Validity(Scene.NOW, EXPIRY));
+        assertThat(cluster.status.orElseThrow().certificate()).contains(new Validity(Scene.NOW, EXPIRY));
         obstacles.clear();
         steps(10);
-        assertThat(cluster.status.orElseThrow().details().certificate()).contains(new Validity(Scene.NOW, SOON));
+        assertThat(cluster.status.orElseThrow().certificate()).contains(new Validity(Scene.NOW, SOON));
     }
 
     @Test
@@ -224,7 +224,8 @@ class TlsStepTest implements TlsPort {
                 List.of(certificate(files.certificate()), certificate(issuer(files))),
                 Arrays.stream(files.authorities().split("(?=\\[)"))
                         .map(TlsStepTest::certificate)
-                        .toList());
+                        .toList(),
+                Optional.empty());
     }
 
     @Override

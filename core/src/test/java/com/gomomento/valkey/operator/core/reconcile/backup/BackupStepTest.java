@@ -45,8 +45,8 @@ class BackupStepTest {
 
     private static final BackupAction CREATE = new BackupAction.Create("nightly");
     private static final BackupAction DELETE = new BackupAction.Delete(FAILED);
-    private static final BackupAction START =
-            new BackupAction.Start(new MoverTask("attempt-1", new MoverTask.Import(Backups.REDIS), Optional.empty()));
+    private static final BackupAction START = new BackupAction.Start(
+            new MoverTask("attempt-1", new MoverTask.Import(Backups.REDIS), Optional.empty(), Optional.empty()));
     private static final BackupAction STOP = new BackupAction.Stop(MOVER, false);
     private static final BackupAction CUT_OVER = new BackupAction.CutOver(MOVER, true);
     private static final BackupAction EXPIRE =

@@ -47,7 +47,7 @@ class TriageTest {
     @Test
     void aLateFailoverRunsAloneButNotForEver() {
         primary.answers = false;
-        primary.details = primary.details.withNodeSilence(Duration.ofSeconds(20));
+        primary.nodeSilence = Optional.of(Duration.ofSeconds(20));
         replica.pingOverdueSeconds = 19;
         assertThat(after(20).orElseThrow().actions()).singleElement().isInstanceOf(KubernetesAction.DeletePod.class);
 

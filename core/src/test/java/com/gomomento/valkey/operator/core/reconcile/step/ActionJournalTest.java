@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ConfigEpoch;
+import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -53,7 +54,8 @@ class ActionJournalTest {
                         new TreeMap<>()),
                 Placement.ANYWHERE,
                 List.of(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                Endpoint.PLAIN);
         return new KubernetesAction.CreateMember(
                 ONE, new ShardId(0), 0, replaces, spec, Fingerprint.of("a"), Fingerprint.of("b"));
     }

@@ -73,7 +73,7 @@ public final class BackupGoal {
                 .map(fill -> cluster.key() + " is not filled: " + fill.message())
                 .or(() -> cluster.cluster()
                         .status()
-                        .flatMap(status -> status.details().restoreRequest())
+                        .flatMap(status -> status.restoreRequest())
                         .filter(request -> request.isPreparing() || request.state() == RestoreRequest.State.RESTORING)
                         .map(request -> "the restore of " + cluster.key() + " is not over: " + request.message()))
                 .or(() -> truth.roster().existing(cluster.uid()).stream()

@@ -43,7 +43,7 @@ public final class ClosedWhileFilled extends Invariant {
         if (after.key().kind() == Kind.CLUSTER
                 && after.cluster()
                         .status()
-                        .flatMap(status -> status.details().fill())
+                        .flatMap(status -> status.fill())
                         .filter(fill -> !fill.isUnfinished())
                         .isPresent()) {
             filled.add(after.uid());

@@ -73,7 +73,7 @@ public final class FewAtATime extends Invariant {
     private static List<String> changes(Stored cluster) {
         return cluster.cluster()
                 .status()
-                .flatMap(status -> status.details().config())
+                .flatMap(status -> status.config())
                 .map(AppliedConfig::changes)
                 .orElse(List.of());
     }
@@ -82,7 +82,7 @@ public final class FewAtATime extends Invariant {
     private static Optional<Phase> phase(Stored cluster) {
         return cluster.cluster()
                 .status()
-                .flatMap(status -> status.details().config())
+                .flatMap(status -> status.config())
                 .filter(applied -> !applied.changes().isEmpty())
                 .map(AppliedConfig::phase);
     }

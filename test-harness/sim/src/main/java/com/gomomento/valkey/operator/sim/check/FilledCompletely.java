@@ -83,7 +83,7 @@ public final class FilledCompletely extends Invariant {
 
     @Override
     public void planned(ClusterStatus status, Instant since) {
-        if (status.details().fill().filter(fill -> !fill.isUnfinished()).isPresent()) {
+        if (status.fill().filter(fill -> !fill.isUnfinished()).isPresent()) {
             lookedAt.putIfAbsent(asPlanned(status), since);
         }
     }
@@ -98,8 +98,7 @@ public final class FilledCompletely extends Invariant {
             return;
         }
         ClusterStatus status = after.cluster().status().orElseThrow();
-        status.details()
-                .fill()
+        status.fill()
                 .filter(fill -> !fill.isUnfinished())
                 .ifPresent(fill -> checkKeys(
                         after,

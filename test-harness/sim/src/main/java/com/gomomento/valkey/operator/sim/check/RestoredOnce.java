@@ -54,10 +54,8 @@ public final class RestoredOnce extends Invariant {
             return;
         }
         if (!isUnderWay(after)) {
-            boolean completed = after.cluster()
-                    .status()
-                    .flatMap(status -> status.details().fill())
-                    .isPresent();
+            boolean completed =
+                    after.cluster().status().flatMap(status -> status.fill()).isPresent();
             check(
                     emptied.remove(after.uid()) == null || completed || !isUnderWay(before),
                     after.key() + " gives up a restore that has deleted keys");
@@ -83,7 +81,7 @@ public final class RestoredOnce extends Invariant {
     private static Optional<RestoreRequest> restoring(Stored cluster) {
         return cluster.cluster()
                 .status()
-                .flatMap(status -> status.details().restoreRequest())
+                .flatMap(status -> status.restoreRequest())
                 .filter(request -> request.state() == RestoreRequest.State.RESTORING);
     }
 

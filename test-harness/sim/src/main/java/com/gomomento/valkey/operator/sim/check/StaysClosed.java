@@ -38,7 +38,7 @@ public final class StaysClosed extends Invariant {
         if (change.object().content() instanceof Content.Cluster cluster && saysNone(cluster)) {
             allowed.add(change.object().key().name());
         } else if (change.object().content() instanceof Content.Config(Catalog.Config config)) {
-            openInConfig |= config.details().authentication().equals(Optional.of(Authentication.NONE));
+            openInConfig |= config.authentication().equals(Optional.of(Authentication.NONE));
         }
     }
 

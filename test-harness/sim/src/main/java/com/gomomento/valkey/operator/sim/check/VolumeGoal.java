@@ -69,7 +69,7 @@ public final class VolumeGoal {
     /** The status says when an unused claim goes. Only in a cluster without {@code spec.storage} does it stay for good. */
     private static Optional<String> unused(Stored claim, Stored cluster, Truth truth) {
         Optional<UnusedVolume> listed = cluster.cluster().status().stream()
-                .flatMap(status -> status.details().unusedVolumes().stream())
+                .flatMap(status -> status.unusedVolumes().stream())
                 .filter(line -> line.name().equals(claim.key().name()))
                 .findFirst();
         if (cluster.cluster().spec().data().storage().isEmpty()) {

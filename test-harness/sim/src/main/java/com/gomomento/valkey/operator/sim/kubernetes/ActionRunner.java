@@ -125,7 +125,7 @@ final class ActionRunner {
 
     private ActionResult createPod(ClusterDeclaration owner, CreateMember member, Stored node) {
         ObjectKey podKey = ObjectKey.pod(owner.key(), member.name());
-        Optional<MemberVolume> volume = member.details().volume();
+        Optional<MemberVolume> volume = member.volume();
         Optional<String> claim = volume.map(some -> switch (some) {
             case MemberVolume.Old old -> old.start().volume();
             case MemberVolume.Empty empty ->
@@ -149,7 +149,7 @@ final class ActionRunner {
 
     private static Content.Pod pod(ClusterDeclaration owner, CreateMember member, Optional<String> claim) {
         SortedMap<String, String> annotations = new TreeMap<>(member.annotations());
-        owner.details().podIds().ifPresent(ids -> annotations.put(PodIds.ANNOTATION, ids.text()));
+        owner.podIds().ifPresent(ids -> annotations.put(PodIds.ANNOTATION, ids.text()));
         Resources resources = member.spec().server().resources();
         return new Content.Pod(
                 member.shard(),

@@ -141,10 +141,10 @@ public record DataSpec(
         if (!skipped.isEmpty()) {
             requests.put(Markers.PREFIX + "skip-volumes", String.join(",", skipped));
         }
-        return cluster.withDetails(own.addTo(cluster.details())
-                        .withBackup(backup)
-                        .withBootstrap(bootstrap)
-                        .withStorage(storage))
-                .withRequests(requests);
+        return own.addTo(cluster)
+                .withBackup(backup)
+                .withBootstrap(bootstrap)
+                .withStorage(storage)
+                .withRequestsAmong(requests);
     }
 }

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.sim.kubernetes;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
-import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import java.util.Optional;
 
@@ -44,10 +43,9 @@ final class MemberViews {
                 .labels(pod.labels())
                 .annotations(pod.annotations())
                 .sizing(state.inForce().map(limits -> new PodView.Sizing(pod.limits(), limits, state.delay())))
-                .details(PodDetails.NONE
-                        .withLimits(pod.limits())
-                        .withAsCreated(admission.isAsCreated(stored))
-                        .withVolume(pod.claim()))
+                .limits(Optional.of(pod.limits()))
+                .asCreated(admission.isAsCreated(stored))
+                .volume(pod.claim())
                 .build();
     }
 }

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.sim.kubernetes;
 
 import com.gomomento.valkey.operator.core.declare.Authentication;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.Overrides;
 import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.PodIds;
@@ -87,8 +86,8 @@ public record OwnFields(
         return new OwnFields(defaultConfig, overrides, password, managed, ids, chart, manifest, authentication);
     }
 
-    DeclarationDetails addTo(DeclarationDetails details) {
-        return details.withOverrides(overrides)
+    ClusterDeclaration addTo(ClusterDeclaration cluster) {
+        return cluster.withOverrides(overrides)
                 .withPassword(password)
                 .withManagedBudget(managedBudget)
                 .withPodIds(ids);

@@ -29,6 +29,6 @@ public final class SharedChanges {
                 new ClusterKey(cluster.key().namespace(), cluster.key().name()), cluster);
         Map<String, String> requests = new TreeMap<>(plain.requests());
         Optional.ofNullable(orders.get(plain.key())).ifPresent(order -> requests.put(RolloutOrder.LABEL, order));
-        return plain.withRequests(requests);
+        return plain.withRequestsAmong(requests);
     }
 }

@@ -34,8 +34,7 @@ final class SimBackupPort implements BackupPort {
     }
 
     BackupView view(ClusterDeclaration cluster) {
-        Optional<Backup> referred = cluster.details()
-                .bootstrap()
+        Optional<Backup> referred = cluster.bootstrap()
                 .flatMap(Bootstrap::backupName)
                 .flatMap(name -> mirror.get(ObjectKey.backup(cluster.key(), name)))
                 .map(Stored::backup);

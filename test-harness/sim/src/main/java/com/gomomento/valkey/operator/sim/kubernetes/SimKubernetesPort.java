@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.sim.kubernetes;
 
 import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.ClusterDeclarationBuilder;
 import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.declare.References;
 import com.gomomento.valkey.operator.core.model.Check;
@@ -284,7 +283,7 @@ public final class SimKubernetesPort implements KubernetesPort {
         ClusterDeclaration declaration =
                 shared.map(changes -> changes.declaration(cluster)).orElseGet(() -> declaration(key, cluster));
         if (!failover.equals(FailoverPolicy.DEFAULT)) {
-            declaration = declaration.withDetails(declaration.details().withFailover(failover));
+            declaration = declaration.withFailover(failover);
         }
         if (mirror.hasListed(Kind.BACKUP)) {
             view = view.withBackups(backups.view(declaration));
@@ -342,10 +341,31 @@ public final class SimKubernetesPort implements KubernetesPort {
                 .toList());
     }
 
+    /** The simulator keeps these fields only in the manifest. It ignores TLS and placement. */
+    private static ClusterDeclaration withFieldsOf(ClusterDeclaration manifest, ClusterDeclaration cluster) {
+        return cluster.with()
+                .podOptions(manifest.podOptions())
+                .backup(manifest.backup())
+                .bootstrap(manifest.bootstrap())
+                .storage(manifest.storage())
+                .caSource(manifest.caSource())
+                .conventions(manifest.conventions())
+                .moverResources(manifest.moverResources())
+                .moverAnnotations(manifest.moverAnnotations())
+                .overrides(manifest.overrides())
+                .password(manifest.password())
+                .podIds(manifest.podIds())
+                .managedBudget(manifest.managedBudget())
+                .failover(manifest.failover())
+                .authentication(manifest.authentication())
+                .managedNetworkPolicy(manifest.managedNetworkPolicy())
+                .build();
+    }
+
     /** Converts a ValkeyCluster to the type that the core uses. */
     public static ClusterDeclaration declaration(ClusterKey key, Stored cluster) {
         Content.Cluster content = cluster.cluster();
-        ClusterDeclarationBuilder builder = ClusterDeclaration.builder(
+        ClusterDeclaration plain = ClusterDeclaration.builder(
                         key,
                         cluster.uid(),
                         content.spec().config(),
@@ -356,14 +376,15 @@ public final class SimKubernetesPort implements KubernetesPort {
                 .formedAt(content.formedAt())
                 .acl(content.spec().acl())
                 .podAnnotations(content.spec().podAnnotations())
-                .paused(content.spec().paused());
-        content.spec()
+                .paused(content.spec().paused())
+                .reach(content.spec().reach())
+                .build();
+        ClusterDeclaration declaration = content.spec()
                 .data()
                 .own()
                 .manifest()
-                .ifPresent(manifest -> builder.podOptions(manifest.podOptions()).details(manifest.details()));
-        ClusterDeclaration declaration =
-                builder.build().withReach(content.spec().reach());
+                .map(manifest -> withFieldsOf(manifest, plain))
+                .orElse(plain);
         return content.spec().data().equals(DataSpec.NONE)
                 ? declaration
                 : content.spec().data().addTo(declaration);

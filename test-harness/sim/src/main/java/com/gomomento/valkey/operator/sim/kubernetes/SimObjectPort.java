@@ -87,8 +87,7 @@ final class SimObjectPort implements ObjectPort {
         for (String name : List.of(Password.IMPLIED, BusPolicy.MANAGED)) {
             restores.annotation(cluster, name).ifPresent(text -> requests.put(name, text));
         }
-        ClusterDeclaration declaration = present.declaration()
-                .withDetails(present.declaration().details().withAuthentication(restores.authentication(cluster)));
+        ClusterDeclaration declaration = present.declaration().withAuthentication(restores.authentication(cluster));
         ObjectView view = new ObjectView(
                 cluster.createdAt(),
                 Optional.empty(),
@@ -103,7 +102,7 @@ final class SimObjectPort implements ObjectPort {
                 blank,
                 leftovers);
         return new KubernetesPort.Present(
-                declaration.withRequests(requests),
+                declaration.withRequestsAmong(requests),
                 withDefault(present.catalog(), cluster),
                 present.view().withObjects(view),
                 present.published());
@@ -142,9 +141,8 @@ final class SimObjectPort implements ObjectPort {
         configs.computeIfPresent(
                 own(cluster).defaultConfig().get(),
                 (_, entry) -> entry instanceof Catalog.Usable<Catalog.Config>(var config)
-                                && config.details().defaultSince().isEmpty()
-                        ? new Catalog.Usable<>(
-                                config.withDetails(config.details().withDefaultSince(Optional.of(Instant.EPOCH))))
+                                && config.defaultSince().isEmpty()
+                        ? new Catalog.Usable<>(config.withDefaultSince(Optional.of(Instant.EPOCH)))
                         : entry);
         return new Catalog(configs, catalog.images(), catalog.roles(), catalog.secrets(), catalog.tenant());
     }
@@ -243,18 +241,8 @@ final class SimObjectPort implements ObjectPort {
                         cluster.version(),
                         _ -> cluster.cluster()
                                 .withFormedAt(client.timeline().now())
-                                .withStatus(new ClusterStatus(
-                                        ClusterState.UPDATING,
-                                        "",
-                                        0,
-                                        List.of(),
-                                        0,
-                                        List.of(),
-                                        0,
-                                        0,
-                                        0,
-                                        Optional.empty(),
-                                        "")));
+                                .withStatus(ClusterStatus.builder(ClusterState.UPDATING, 0)
+                                        .build()));
         };
     }
 

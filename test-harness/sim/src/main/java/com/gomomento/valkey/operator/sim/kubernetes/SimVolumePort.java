@@ -149,8 +149,7 @@ final class SimVolumePort implements VolumePort {
                         StorageClass.of(volume.storage().className()),
                         volume.storage().bytes(),
                         0,
-                        VolumeNotes.ofNew(
-                                owner.uid(), owner.details().reach().mode(), member.name(), volume.storage())));
+                        VolumeNotes.ofNew(owner.uid(), owner.reach().mode(), member.name(), volume.storage())));
         if (reply instanceof Reply.Found(Stored made)) {
             mirror.of(Kind.CLAIM).written(made);
             return Optional.empty();

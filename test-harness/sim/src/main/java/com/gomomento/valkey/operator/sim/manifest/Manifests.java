@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.sim.manifest;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.DefaultConfig;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.kubernetes.resource.CustomObject;
@@ -205,16 +204,15 @@ public final class Manifests {
             defaultConfig = before.map(old -> old.spec().config())
                     .or(() -> DefaultConfig.toNote(cluster, Mirror.catalog(api), Optional.empty()));
         }
-        DeclarationDetails details = cluster.details();
         OwnFields own = new OwnFields(
                 defaultConfig,
-                details.overrides(),
-                details.password(),
-                details.managedBudget(),
-                details.podIds(),
+                cluster.overrides(),
+                cluster.password(),
+                cluster.managedBudget(),
+                cluster.podIds(),
                 OwnFields.Chart.GONE,
                 Optional.of(cluster),
-                details.authentication());
+                cluster.authentication());
         Content.Spec spec = new Content.Spec(
                 defaultConfig.orElse(cluster.configRef()),
                 cluster.shards(),
@@ -222,7 +220,7 @@ public final class Manifests {
                 cluster.podAnnotations(),
                 cluster.paused(),
                 cluster.reach(),
-                new DataSpec(Optional.empty(), Optional.empty(), 0, details.storage(), List.of(), annotations, own));
+                new DataSpec(Optional.empty(), Optional.empty(), 0, cluster.storage(), List.of(), annotations, own));
         write(
                 key,
                 before.map(old -> old.withSpec(spec))

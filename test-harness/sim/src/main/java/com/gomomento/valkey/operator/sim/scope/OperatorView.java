@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.ConfigEpoch;
+import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -70,18 +71,10 @@ final class OperatorView {
     }
 
     private static ClusterStatus status(ClusterState state) {
-        return new ClusterStatus(
-                state,
-                "",
-                1,
-                List.of(),
-                0,
-                List.of(),
-                0,
-                0,
-                0,
-                Optional.of(VERSION),
-                "cache.shop.svc.cluster.local:6379");
+        return ClusterStatus.builder(state, 1)
+                .version(Optional.of(VERSION))
+                .endpoint("cache.shop.svc.cluster.local:6379")
+                .build();
     }
 
     /** Returns the plan of an operator that has just started. */
@@ -124,7 +117,8 @@ final class OperatorView {
             SortedMap<NodeName, Ledger.End> endings,
             SortedMap<NodeName, Instant> silentSince,
             Optional<Ledger.Disowned> disowned) {
-        return Ledger.EMPTY.toBuilder()
+        return Ledger.EMPTY
+                .with()
                 .endings(endings)
                 .silentSince(silentSince)
                 .hungSince(silentSince)
@@ -159,7 +153,8 @@ final class OperatorView {
                         new TreeMap<>()),
                 Placement.ANYWHERE,
                 List.of(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                Endpoint.PLAIN);
         return new Input(spec, ServerConfig.template(spec));
     }
 

@@ -113,7 +113,8 @@ final class BackupScenarios {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        3_600),
+                        3_600,
+                        Bootstrap.Source.PASSWORD_KEY),
                 cutOver));
     }
 

@@ -45,7 +45,7 @@ final class BackupUsers {
             BackupStatus status = new BackupStatus(
                     BackupStatus.State.COMPLETED,
                     "",
-                    Optional.of(new BackupStatus.Origin("earlier", Bucket.STORE)),
+                    Optional.of(new BackupStatus.Origin("earlier", Bucket.STORE, List.of())),
                     Optional.of(new BackupStatus.Content(
                             takenAt, ImportSource.someKeys().size(), 0)),
                     0,

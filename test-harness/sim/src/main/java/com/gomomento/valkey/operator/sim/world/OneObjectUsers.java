@@ -131,8 +131,7 @@ final class OneObjectUsers {
     Content.Config addTo(Content.Config first) {
         Catalog.Config config = first.config();
         return world.scenario().has(Trait.SHORT_MANIFEST) && world.scenario().seed() % 2 == 0
-                ? new Content.Config(
-                        config.withDetails(config.details().withAuthentication(Optional.of(Authentication.NONE))))
+                ? new Content.Config(config.withAuthentication(Optional.of(Authentication.NONE)))
                 : first;
     }
 
@@ -165,8 +164,7 @@ final class OneObjectUsers {
 
     /** A cluster that is created again on its volumes does not use its bootstrap. */
     private static boolean hasItsData(ClusterStatus status) {
-        return status.details()
-                .fill()
+        return status.fill()
                 .map(fill -> !fill.isUnfinished())
                 .orElseGet(() -> status.condition("StartedFromVolume").isPresent());
     }

@@ -1,8 +1,6 @@
 package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
-import com.gomomento.valkey.operator.core.declare.ConfigDetails;
-import com.gomomento.valkey.operator.core.declare.Restrictions;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterState;
@@ -293,18 +291,16 @@ final class World {
 
     static Content.Config configOf(String version, ServerInputs inputs, Optional<List<UserDeclaration>> users) {
         return new Content.Config(new Catalog.Config(
-                Optional.empty(),
-                Optional.of("valkey-" + version),
-                Optional.of("500m"),
-                Optional.of(inputs.mebibytes() + "Mi"),
-                inputs.directives(),
-                users,
-                inputs.exporter(),
-                Restrictions.NONE,
-                ConfigDetails.NONE
-                        .withRollout(RolloutScenarios.LIMITS)
-                        .withOverrides(Optional.of(OneObjectUsers.ALLOWED))
-                        .withSidecars(Optional.of(inputs.sidecars()).filter(all -> !all.isEmpty()))));
+                        Optional.empty(),
+                        Optional.of("valkey-" + version),
+                        Optional.of("500m"),
+                        Optional.of(inputs.mebibytes() + "Mi"),
+                        inputs.directives())
+                .withAcl(users)
+                .withExporter(inputs.exporter())
+                .withRollout(RolloutScenarios.LIMITS)
+                .withOverrides(Optional.of(OneObjectUsers.ALLOWED))
+                .withSidecars(Optional.of(inputs.sidecars()).filter(all -> !all.isEmpty())));
     }
 
     /** Returns what users first ask for in each ValkeyConfig. */

@@ -29,18 +29,18 @@ final class ActiveWhenReady implements Planning {
         long ready = observation.kubernetes().pods().values().stream()
                 .filter(PodView::ready)
                 .count();
-        ClusterStatus told = new ClusterStatus(
-                ready == said.desiredNodes() ? ClusterState.ACTIVE : said.state(),
-                said.message(),
-                said.observedGeneration(),
-                said.conditions(),
-                said.shards(),
-                said.nodes(),
-                said.readyNodes(),
-                said.desiredNodes(),
-                said.slotsAssigned(),
-                said.version(),
-                said.endpoint());
+        ClusterStatus told = ClusterStatus.builder(
+                        ready == said.desiredNodes() ? ClusterState.ACTIVE : said.state(), said.observedGeneration())
+                .message(said.message())
+                .conditions(said.conditions())
+                .shards(said.shards())
+                .nodes(said.nodes())
+                .readyNodes(said.readyNodes())
+                .desiredNodes(said.desiredNodes())
+                .slotsAssigned(said.slotsAssigned())
+                .version(said.version())
+                .endpoint(said.endpoint())
+                .build();
         return new Plan(plan.actions(), told, plan.requeueAfter(), plan.reasons(), plan.events(), plan.ledger());
     }
 }

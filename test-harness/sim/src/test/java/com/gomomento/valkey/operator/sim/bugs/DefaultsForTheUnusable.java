@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.sim.bugs;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.observe.Observation;
@@ -48,6 +49,7 @@ final class DefaultsForTheUnusable implements Planning {
                 new ServerSpec(server.image(), server.version(), DEFAULTS, new TreeMap<>()),
                 spec.placement(),
                 spec.acl(),
-                spec.podAnnotations());
+                spec.podAnnotations(),
+                Endpoint.PLAIN);
     }
 }

@@ -310,7 +310,7 @@ public record HistoricalBug(
             observation.kubernetes().records().values().stream()
                     .flatMap(record -> record.status().nodeId().stream())
                     .forEach(id -> missedSince.put(id, Instant.EPOCH));
-            Ledger impatient = ledger.toBuilder().missedSince(missedSince).build();
+            Ledger impatient = ledger.with().missedSince(missedSince).build();
             return planning.plan(declaration, resolution, observation, published, impatient, now);
         };
     }

@@ -22,9 +22,8 @@ final class RestoreWhenUp implements Planning {
             Optional<ClusterStatus> published,
             Ledger ledger,
             Instant now) {
-        ClusterDeclaration seen = declaration.formedAt().isPresent()
-                ? declaration
-                : declaration.withDetails(declaration.details().withBootstrap(Optional.empty()));
+        ClusterDeclaration seen =
+                declaration.formedAt().isPresent() ? declaration : declaration.withBootstrap(Optional.empty());
         return Planner.plan(seen, resolution, observation, published, ledger, now);
     }
 }

@@ -25,23 +25,10 @@ final class RotateAfterALoss implements Planning {
             Instant now) {
         Plan plan = Planner.plan(declaration, resolution, observation, published, ledger, now);
         ClusterStatus said = plan.status();
-        Optional<BackupSummary> oblivious = said.details()
-                .backup()
+        Optional<BackupSummary> oblivious = said.backup()
                 .map(summary -> new BackupSummary(
                         summary.lastSuccess(), summary.lastBackup(), summary.next(), Optional.empty()));
-        ClusterStatus told = new ClusterStatus(
-                said.state(),
-                said.message(),
-                said.observedGeneration(),
-                said.conditions(),
-                said.shards(),
-                said.nodes(),
-                said.readyNodes(),
-                said.desiredNodes(),
-                said.slotsAssigned(),
-                said.version(),
-                said.endpoint(),
-                said.details().withBackup(oblivious));
+        ClusterStatus told = said.with().backup(oblivious).build();
         return new Plan(plan.actions(), told, plan.requeueAfter(), plan.reasons(), plan.events(), plan.ledger());
     }
 }

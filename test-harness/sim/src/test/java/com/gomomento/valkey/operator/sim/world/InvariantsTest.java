@@ -213,18 +213,16 @@ class InvariantsTest {
         world.network().kill(replica(0).server());
         // Long enough that no observation of better days can be an excuse.
         world.timeline().passUntil(90_000);
-        ClusterStatus updating = new ClusterStatus(
-                ClusterState.UPDATING,
-                "",
-                said.observedGeneration(),
-                said.conditions(),
-                said.shards(),
-                said.nodes(),
-                said.readyNodes(),
-                said.desiredNodes(),
-                said.slotsAssigned(),
-                said.version(),
-                said.endpoint());
+        ClusterStatus updating = ClusterStatus.builder(ClusterState.UPDATING, said.observedGeneration())
+                .conditions(said.conditions())
+                .shards(said.shards())
+                .nodes(said.nodes())
+                .readyNodes(said.readyNodes())
+                .desiredNodes(said.desiredNodes())
+                .slotsAssigned(said.slotsAssigned())
+                .version(said.version())
+                .endpoint(said.endpoint())
+                .build();
         world.api().change(before.key(), before.uid(), content -> with(content, updating));
         Stored earlier = cluster();
         world.api().change(before.key(), before.uid(), content -> with(content, said));

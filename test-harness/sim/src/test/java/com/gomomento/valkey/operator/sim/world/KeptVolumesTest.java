@@ -172,7 +172,6 @@ class KeptVolumesTest {
                 .cluster()
                 .status()
                 .orElseThrow()
-                .details()
                 .unusedVolumes();
     }
 

@@ -50,7 +50,12 @@ class ModulesTest {
             false,
             new Program(
                     (declaration, resolution, observation, published, ledger, now) -> Planner.plan(
-                            declaration.withRequests(annotations), resolution, observation, published, ledger, now),
+                            declaration.withRequestsAmong(annotations),
+                            resolution,
+                            observation,
+                            published,
+                            ledger,
+                            now),
                     Program.PRODUCTION.guard()));
 
     /** True while the last shard has keys of the module. */

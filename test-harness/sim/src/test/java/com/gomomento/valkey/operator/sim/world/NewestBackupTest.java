@@ -167,6 +167,6 @@ class NewestBackupTest {
     }
 
     private static Optional<String> restored(World world) {
-        return cluster(world).cluster().status().orElseThrow().details().fill().flatMap(Fill::backup);
+        return cluster(world).cluster().status().orElseThrow().fill().flatMap(Fill::backup);
     }
 }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -323,7 +324,7 @@ class NodeLossesTest {
         Planning credulous = (declaration, resolution, seen, published, ledger, now) -> {
             SortedMap<NodeName, PodView> pods = new TreeMap<>(seen.kubernetes().pods());
             pods.replaceAll((name, pod) -> ledger.silentSince().containsKey(name)
-                    ? pod.withDetails(pod.details().withNodeSilence(Duration.ofSeconds(10)))
+                    ? pod.withNodeSilence(Optional.of(Duration.ofSeconds(10)))
                     : pod);
             Observation believed = new Observation(seen.kubernetes().withPods(pods), seen.reports(), seen.access());
             return Program.PRODUCTION.planning().plan(declaration, resolution, believed, published, ledger, now);

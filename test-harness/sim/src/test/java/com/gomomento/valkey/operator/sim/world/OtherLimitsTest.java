@@ -68,8 +68,8 @@ class OtherLimitsTest {
     private static Consumer<Truth> wish(Optional<String> cpu, Optional<String> memory, Map<String, String> directives) {
         SortedMap<String, String> all = ServerInputs.FIRST.evicting(true).directives();
         all.putAll(directives);
-        Catalog.Config config = new Catalog.Config(
-                Optional.empty(), Optional.of("valkey-" + VERSION), cpu, memory, all, Optional.empty());
+        Catalog.Config config =
+                new Catalog.Config(Optional.empty(), Optional.of("valkey-" + VERSION), cpu, memory, all);
         ObjectKey key = ObjectKey.catalog(Kind.CONFIG, World.config(VERSION));
         return truth ->
                 truth.api().change(key, truth.api().get(key).orElseThrow().uid(), _ -> new Content.Config(config));

@@ -118,7 +118,7 @@ class RestoreSourceTest {
         world.step();
         assertThat(world.fill().isBootstrapping()).isTrue();
 
-        world.backupSpec = Optional.empty();
+        world.bootstrap = Optional.empty();
 
         assertThat(world.steps(2).status().unfinishedFill()).isEmpty();
     }

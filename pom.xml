@@ -35,23 +35,23 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
-    <fabric8.version>7.9.0</fabric8.version>
-    <jackson.version>2.21.8</jackson.version>
-    <aws.version>2.59.7</aws.version>
-    <zstd.version>1.5.7-28</zstd.version>
+    <fabric8.version>8.0.0</fabric8.version>
+    <jackson.version>3.3.0</jackson.version>
+    <aws.version>2.61.10</aws.version>
+    <zstd.version>1.6.0-3</zstd.version>
     <glide.version>2.3.1</glide.version>
     <!-- Without a classifier, GLIDE has the native code of all systems. The image names its own, which saves 30 MB. -->
     <glide.classifier/>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.38</logback.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.10</logback.version>
     <prometheus.version>1.10.0</prometheus.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <mockito.version>5.20.0</mockito.version>
+    <mockito.version>5.25.0</mockito.version>
     <archunit.version>1.5.1</archunit.version>
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <record-builder.version>51</record-builder.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <record-builder.version>52</record-builder.version>
     <jmh.version>1.37</jmh.version>
     <palantir.version>2.103.0</palantir.version>
     <skipUnitTests>false</skipUnitTests>
@@ -98,7 +98,7 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
         <type>pom</type>
@@ -110,6 +110,12 @@
         <version>${fabric8.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <!-- fabric8 and Jackson ask for different releases. -->
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>3.2</version>
       </dependency>
       <dependency>
         <groupId>io.valkey</groupId>
@@ -216,7 +222,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.2.0</version>
+          <version>3.3.0</version>
           <executions>
             <execution>
               <goals>
@@ -285,7 +291,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <skip>${skipUnitTests}</skip>
             <argLine>${test.jvm.args}</argLine>
@@ -294,7 +300,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm.args}</argLine>
           </configuration>
@@ -302,7 +308,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
           <executions>
             <execution>
               <id>build-rules</id>
@@ -312,7 +318,7 @@
               <configuration>
                 <rules>
                   <requireMavenVersion>
-                    <version>[3.8.7,)</version>
+                    <version>[3.10,)</version>
                   </requireMavenVersion>
                   <dependencyConvergence/>
                   <requirePluginVersions/>
@@ -324,7 +330,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <palantirJavaFormat>
@@ -388,7 +394,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>

@@ -13,8 +13,8 @@ import java.util.zip.ZipInputStream;
 
 /** Prints the folder of the Maven for mvnw, which it downloads the first time. It is in Java, so that neither curl nor unzip is needed. */
 final class FetchMaven {
-    private static final String VERSION = "3.9.16";
-    private static final String SHA_256 = "5af3b743dd8b876b5c45da33b676251e5f1687712644abb4ee519ca56e1d89ce";
+    private static final String VERSION = "3.10.3";
+    private static final String SHA_256 = "2de8fb0ea3128cf57d070602a2aa05821647943e1e09bd36f29eb1f7b2bd935d";
     private static final String NAME = "apache-maven-" + VERSION;
     private static final int LIMIT_MILLIS = 60_000;
 
@@ -38,7 +38,7 @@ final class FetchMaven {
         String repository = System.getenv().getOrDefault("MVNW_REPOURL", "").replaceFirst("/+$", "");
         if (repository.isBlank()) {
             System.err.println(
-                    "mvnw: there is no mvn on the PATH; install Maven 3.8.7 or newer, or set MVNW_REPOURL to the URL of"
+                    "mvnw: there is no mvn on the PATH; install Maven 3.10 or newer, or set MVNW_REPOURL to the URL of"
                             + " Maven Central or of your mirror, from which this script then downloads Maven");
             System.exit(1);
         }

@@ -51,6 +51,7 @@
                  and fails where that is older than the descriptor. -->
             <id>default-compile</id>
             <configuration>
+              <proc>full</proc>
               <compilerArgs combine.children="append">
                 <arg>--limit-modules</arg>
                 <arg>java.base,java.compiler</arg>

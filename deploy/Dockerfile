@@ -1,7 +1,7 @@
 # Builds the operator's image: docker build -f deploy/Dockerfile -t YOUR/IMAGE:TAG .
 # The steps are the scripts in deploy/image, which ./dev runs too. The image is for the builder's architecture, or for that of --platform.
 
-FROM docker.io/library/maven:3.9-eclipse-temurin-25 AS operator
+FROM docker.io/library/maven:3.10-eclipse-temurin-25 AS operator
 COPY . /src
 RUN /src/deploy/image/operator.sh "$(dpkg --print-architecture)" /layers
 

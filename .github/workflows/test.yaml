@@ -48,6 +48,9 @@ jobs:
           # The tests of upgrades and of the Java API build earlier commits.
           fetch-depth: 0
           persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       - run: ./dev test "$TIER"
         env:
           TIER: ${{ inputs.tier || 'all' }}

@@ -1,6 +1,4 @@
 """Plain servers in cgroups of their own, for the benchmarks of memory. Takes root and cgroup v1."""
-from __future__ import annotations
-
 import contextlib
 import os
 import pathlib

@@ -1,6 +1,4 @@
 """Kubernetes nodes as models, for ./dev bench fleet. The real scheduler gives them pods, and they start a model server for each."""
-from __future__ import annotations
-
 import base64
 import concurrent.futures
 import http.client

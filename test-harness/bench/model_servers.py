@@ -2,8 +2,6 @@
 
 INFO and CONFIG GET are those of real servers. The models hold no data, take every password, and need no time for gossip or a sync.
 """
-from __future__ import annotations
-
 import collections
 import contextlib
 import re

@@ -5,8 +5,6 @@ ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 # shellcheck source=/dev/null # checked with ./dev
 . "$ROOT/test-harness/local/lib/all.sh"
 
-NODE=nodejs=24.16.0
-
 clients=$("$ROOT/test-harness/clients/build.sh" | tail -1)
 "$ROOT/test-harness/queues/build.sh" >/dev/null
 folder=$CACHE/examples
@@ -18,11 +16,11 @@ cd "$folder"
 rm -f ./*.{go,java,mjs,py}
 cp "$ROOT"/examples/{clients,queues}/*.* "$ROOT"/test-harness/examples/*.* .
 
-libraries=$(cat build.sh package*.json ./*.xml | sha256sum)
+libraries=$(cat build.sh package*.json ./*.xml - <<<"$NODE_PACKAGE" | sha256sum)
 if [ "$(cat libraries 2>/dev/null)" != "$libraries" ]; then
-    ensure_conda "$NODE"
-    ln -sf "$(conda_folder "$NODE")/bin/node" node
-    PATH=$(conda_folder "$NODE")/bin:$PATH npm ci --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error >&2
+    ensure_conda "$NODE_PACKAGE"
+    ln -sf "$(conda_folder "$NODE_PACKAGE")/bin/node" node
+    PATH=$(conda_folder "$NODE_PACKAGE")/bin:$PATH npm ci --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error >&2
     for library in jedis spring; do
         rm -rf "$library"
         maven -q -f "$folder/$library.xml" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \

@@ -7,15 +7,14 @@ ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 
 cd "$ROOT/test-harness/queues"
 folder=$CACHE/queues
-node=nodejs=22.12.0 # Debian 12 has one that is too old for ioredis.
-sources=$(cat build.sh requirements.txt package*.json | sha256sum)
+sources=$(cat build.sh requirements.txt package*.json - <<<"$NODE_PACKAGE" | sha256sum)
 if [ "$(cat "$folder/sources" 2>/dev/null)" != "$sources" ]; then
     step "Job queues"
     python3 -c 'import ensurepip' 2>/dev/null || install_packages python3-venv
     python3 -m venv "$folder/python"
     "$folder/python/bin/pip" install --quiet --disable-pip-version-check -r requirements.txt
-    ensure_conda "$node"
-    ln -sfn "$(conda_folder "$node")" "$folder/node"
+    ensure_conda "$NODE_PACKAGE"
+    ln -sfn "$(conda_folder "$NODE_PACKAGE")" "$folder/node"
     cp package*.json "$folder"
     (cd "$folder" && PATH=$folder/node/bin:$PATH npm ci --loglevel=error --ignore-scripts --no-audit --no-fund)
     echo "$sources" >"$folder/sources"

@@ -1,6 +1,6 @@
 module valkey-operator/local-kubernetes
 
-go 1.26.6
+go 1.27.0
 
 require k8s.io/kubernetes v1.37.2 // indirect
 

@@ -152,6 +152,7 @@ tidy_images() {
 maven() {
     # Compilers and tests have their own JVMs. Maven's optimising JIT and a concurrent collector would only take time from them.
     local options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED)
+    ensure_maven
     (cd "$ROOT" && MAVEN_OPTS="${options[*]} ${MAVEN_OPTS:-}" \
         timeout --foreground "${VALKEY_OPERATOR_MAVEN_SECONDS:-7200}" mvn -B -ntp -Dall.tests "$@" 9>&-)
 }

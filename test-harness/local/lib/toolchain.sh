@@ -1,9 +1,12 @@
 # shellcheck shell=bash
-# JDK 25 and Go: those of this machine where they are, else Debian packages, installed where this Debian has
+# JDK 25, Maven and Go: those of this machine where they are, else Debian packages, installed where this Debian has
 # them and otherwise unpacked from Debian stable beside the libraries they were built for.
 
 # Any Go since 1.21 fetches this one as a Go module.
-GO_VERSION=1.26.8
+GO_VERSION=1.27.5
+MAVEN_VERSION=3.10.3
+# shellcheck disable=SC2034 # for the scripts that build the examples
+NODE_PACKAGE=nodejs=26.10.0
 
 # find_jdk25: prints the home of a JDK 25 (with a compiler), or fails.
 find_jdk25() {
@@ -48,6 +51,25 @@ ensure_jdk25() {
         step_done "$JAVA_HOME"
     fi
     export JAVA_HOME
+}
+
+# ensure_maven: puts a Maven 3.10 on the PATH. Debian's is too old for the build, but can download one.
+ensure_maven() {
+    local home=$CACHE/maven/apache-maven-$MAVEN_VERSION
+    [[ $(mvn --batch-mode --quiet --version) != *3.[0-9].* ]] || {
+        [ -d "$home" ] || with_lock "$CACHE/maven.lock" 600 fetch_maven
+        PATH=$home/bin:$PATH
+    }
+}
+
+fetch_maven() {
+    local work
+    work=$(mktemp -d "$CACHE/maven.XXXXXX")
+    (cd "$work" && mvn --batch-mode --quiet org.apache.maven.plugins:maven-dependency-plugin:3.11.0:unpack \
+        "-Dartifact=org.apache.maven:apache-maven:$MAVEN_VERSION:zip:bin" "-DoutputDirectory=$work" "-DmarkersDirectory=$work" >&2)
+    mkdir -p "$CACHE/maven"
+    mv --no-clobber "$work/apache-maven-$MAVEN_VERSION" "$CACHE/maven"
+    rm -rf "$work"
 }
 
 # ensure_go: sets GO.

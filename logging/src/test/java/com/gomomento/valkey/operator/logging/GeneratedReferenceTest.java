@@ -2,9 +2,6 @@ package com.gomomento.valkey.operator.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +15,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.event.Level;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Compares random directives, patterns and numbers with the results of tracing-subscriber and serde_json. The program
@@ -53,7 +53,7 @@ class GeneratedReferenceTest {
     void filtersAsTheReferenceDoes(Case expected) {
         JsonNode data = expected.data();
         List<String> ignored = new ArrayList<>();
-        RustLogFilter filter = RustLogFilter.parse(data.get("directive").asText(), ignored::add);
+        RustLogFilter filter = RustLogFilter.parse(data.get("directive").asString(), ignored::add);
 
         Map<String, String> passed = new TreeMap<>();
         Map<String, String> shown = new TreeMap<>();
@@ -80,14 +80,14 @@ class GeneratedReferenceTest {
         String outcome;
         try {
             outcome = RustPattern.matches(
-                            RustPattern.compile(expected.data().get("pattern").asText()),
-                            expected.data().get("text").asText())
+                            RustPattern.compile(expected.data().get("pattern").asString()),
+                            expected.data().get("text").asString())
                     ? "match"
                     : "no match";
         } catch (PatternSyntaxException e) {
             outcome = "refused";
         }
-        assertThat(outcome).isEqualTo(expected.data().get("outcome").asText());
+        assertThat(outcome).isEqualTo(expected.data().get("outcome").asString());
     }
 
     static Stream<String> floats() throws IOException {
@@ -112,9 +112,9 @@ class GeneratedReferenceTest {
                 .with("dry", true)
                 .with("cluster", "a");
         Span v = Span.of(Level.TRACE, "hyper::conn", "values")
-                .with("s", data.get("s").asText())
+                .with("s", data.get("s").asString())
                 .with("n", data.get("n").asLong())
-                .with("f", number(data.get("f").asText()));
+                .with("f", number(data.get("f").asString()));
         Span e = Span.of(Level.ERROR, "operator::x", "inner");
         SpanContext none = SpanContext.NONE;
         return Map.of(
@@ -144,14 +144,10 @@ class GeneratedReferenceTest {
     }
 
     private static String shown(SpanContext.View view) {
-        try {
-            JsonNode line = JSON.readTree("{\"first\":0" + new String(view.json(), StandardCharsets.UTF_8) + "}");
-            List<String> names = new ArrayList<>();
-            line.path("spans").forEach(span -> names.add(span.get("name").asText()));
-            return String.join(">", names);
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        JsonNode line = JSON.readTree("{\"first\":0" + new String(view.json(), StandardCharsets.UTF_8) + "}");
+        List<String> names = new ArrayList<>();
+        line.path("spans").forEach(span -> names.add(span.get("name").asString()));
+        return String.join(">", names);
     }
 
     /** Removes the reasons for refused patterns. tracing-subscriber only says at which stage it refused one. */
@@ -165,7 +161,7 @@ class GeneratedReferenceTest {
         List<Case> cases = new ArrayList<>();
         for (String line : lines(file)) {
             JsonNode data = JSON.readTree(line);
-            cases.add(new Case(data.get(title).asText(), data));
+            cases.add(new Case(data.get(title).asString(), data));
         }
         return cases.stream();
     }

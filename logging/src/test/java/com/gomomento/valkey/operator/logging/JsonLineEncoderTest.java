@@ -6,13 +6,13 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.KeyValuePair;
+import tools.jackson.databind.JsonNode;
 
 class JsonLineEncoderTest {
 
@@ -29,7 +29,7 @@ class JsonLineEncoderTest {
 
     @Test
     void mapsEveryLoggerToATargetInTheSameWay() {
-        assertThat(encode(event("m")).get("target").asText()).isEqualTo("io::fabric8::kubernetes::client");
+        assertThat(encode(event("m")).get("target").asString()).isEqualTo("io::fabric8::kubernetes::client");
     }
 
     @Test
@@ -45,9 +45,9 @@ class JsonLineEncoderTest {
         JsonNode fields = encode(event).get("fields");
 
         assertThat(names(fields)).containsExactly("message", "error", "a", "stacktrace");
-        assertThat(fields.get("message").asText()).isEqualTo("text");
+        assertThat(fields.get("message").asString()).isEqualTo("text");
         assertThat(fields.get("a").asInt()).isEqualTo(2);
-        assertThat(fields.get("error").asText()).isEqualTo("mine");
+        assertThat(fields.get("error").asString()).isEqualTo("mine");
     }
 
     @Test
@@ -65,10 +65,10 @@ class JsonLineEncoderTest {
     @Test
     void writesHugeAndOddText() {
         String huge = "\ud83d\ude00\n".repeat(1_000_000) + "\ud83d";
-        assertThat(encode(event(huge)).at("/fields/message").asText())
+        assertThat(encode(event(huge)).at("/fields/message").asString())
                 .isEqualTo(huge.substring(0, huge.length() - 1) + "\ufffd");
         // The big buffer is not kept, and the next line is correct.
-        assertThat(encode(event("small")).at("/fields/message").asText()).isEqualTo("small");
+        assertThat(encode(event("small")).at("/fields/message").asString()).isEqualTo("small");
         assertThat(encoder.borrow().capacity()).isLessThan(64 * 1024 + 1);
     }
 
@@ -82,14 +82,14 @@ class JsonLineEncoderTest {
             }
         });
         JsonNode fields = encode(event).get("fields");
-        assertThat(fields.get("message").asText()).isEqualTo("log event could not be written");
-        assertThat(fields.get("error").asText()).isEqualTo("java.lang.IllegalStateException");
+        assertThat(fields.get("message").asString()).isEqualTo("log event could not be written");
+        assertThat(fields.get("error").asString()).isEqualTo("java.lang.IllegalStateException");
     }
 
     private String timestamp(String instant) {
         LoggingEvent event = event("m");
         event.setInstant(Instant.parse(instant));
-        return encode(event).get("timestamp").asText();
+        return encode(event).get("timestamp").asString();
     }
 
     private LoggingEvent event(String message) {
@@ -117,8 +117,6 @@ class JsonLineEncoderTest {
     }
 
     static List<String> names(JsonNode object) {
-        List<String> names = new ArrayList<>();
-        object.fieldNames().forEachRemaining(names::add);
-        return names;
+        return List.copyOf(object.propertyNames());
     }
 }

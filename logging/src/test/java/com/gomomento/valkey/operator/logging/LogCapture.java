@@ -2,25 +2,25 @@ package com.gomomento.valkey.operator.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Installs logging with a filter and keeps the output. */
 final class LogCapture {
 
-    private static final ObjectMapper STRICT = new ObjectMapper()
-            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper STRICT = JsonMapper.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -48,7 +48,9 @@ final class LogCapture {
     }
 
     List<String> messages() {
-        return lines().stream().map(line -> line.at("/fields/message").asText()).toList();
+        return lines().stream()
+                .map(line -> line.at("/fields/message").asString())
+                .toList();
     }
 
     static List<JsonNode> parse(byte[] output) {
@@ -61,8 +63,8 @@ final class LogCapture {
     private static JsonNode parse(String line) {
         try {
             return STRICT.readTree(line);
-        } catch (IOException e) {
-            throw new UncheckedIOException("not one JSON object: " + line, e);
+        } catch (JacksonException e) {
+            throw new AssertionError("not one JSON object: " + line, e);
         }
     }
 

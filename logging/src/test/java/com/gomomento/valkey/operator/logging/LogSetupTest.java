@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -15,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 class LogSetupTest {
 
@@ -111,8 +111,8 @@ class LogSetupTest {
         Map<String, String> levels = new TreeMap<>();
         capture.lines()
                 .forEach(line -> levels.put(
-                        line.at("/fields/message").asText(),
-                        line.get("level").asText() + " " + line.get("target").asText()));
+                        line.at("/fields/message").asString(),
+                        line.get("level").asString() + " " + line.get("target").asString()));
         assertThat(levels)
                 .isEqualTo(Map.of(
                         "finest", "TRACE a::x",
@@ -132,10 +132,10 @@ class LogSetupTest {
         thread.join();
 
         JsonNode line = capture.line();
-        assertThat(line.get("level").asText()).isEqualTo("ERROR");
-        assertThat(line.at("/fields/message").asText()).isEqualTo("uncaught exception");
-        assertThat(line.at("/fields/thread").asText()).isEqualTo("loop a.ns1");
-        assertThat(line.at("/fields/error").asText()).isEqualTo("java.lang.IllegalStateException: broken");
+        assertThat(line.get("level").asString()).isEqualTo("ERROR");
+        assertThat(line.at("/fields/message").asString()).isEqualTo("uncaught exception");
+        assertThat(line.at("/fields/thread").asString()).isEqualTo("loop a.ns1");
+        assertThat(line.at("/fields/error").asString()).isEqualTo("java.lang.IllegalStateException: broken");
     }
 
     @Test
@@ -198,8 +198,8 @@ class LogSetupTest {
         assertThat(lines).hasSize(6_400);
         Map<String, List<Integer>> order = new TreeMap<>();
         for (JsonNode line : lines) {
-            String name = line.at("/fields/cluster_name").asText();
-            assertThat(line.at("/span/object.ref").asText()).isEqualTo(name);
+            String name = line.at("/fields/cluster_name").asString();
+            assertThat(line.at("/span/object.ref").asString()).isEqualTo(name);
             order.computeIfAbsent(name, k -> new ArrayList<>())
                     .add(line.at("/fields/i").asInt());
         }

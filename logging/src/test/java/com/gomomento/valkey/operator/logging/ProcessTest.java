@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Starts a separate process and checks its output, its error output and that it exits. */
 class ProcessTest {
@@ -30,7 +30,7 @@ class ProcessTest {
 
         List<String> messages() {
             return lines().stream()
-                    .map(line -> line.at("/fields/message").asText())
+                    .map(line -> line.at("/fields/message").asString())
                     .toList();
         }
     }
@@ -73,12 +73,12 @@ class ProcessTest {
         JsonNode first = outcome.lines().getFirst();
         assertThat(JsonLineEncoderTest.names(first))
                 .containsExactly("timestamp", "level", "fields", "target", "span", "spans");
-        assertThat(first.at("/fields/cluster_name").asText()).isEqualTo("caf\u00e9");
+        assertThat(first.at("/fields/cluster_name").asString()).isEqualTo("caf\u00e9");
         JsonNode last = outcome.lines().getLast();
         assertThat(JsonLineEncoderTest.names(last)).containsExactly("timestamp", "level", "fields", "target");
-        assertThat(last.get("level").asText()).isEqualTo("ERROR");
-        assertThat(last.at("/fields/thread").asText()).isEqualTo("doomed");
-        assertThat(last.at("/fields/error").asText())
+        assertThat(last.get("level").asString()).isEqualTo("ERROR");
+        assertThat(last.at("/fields/thread").asString()).isEqualTo("doomed");
+        assertThat(last.at("/fields/error").asString())
                 .isEqualTo("java.lang.IllegalStateException: first line\nsecond line");
     }
 

@@ -2,8 +2,6 @@ package com.gomomento.valkey.operator.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +13,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.event.Level;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Compares the result of many directives with that of tracing-subscriber. */
 class RustLogReferenceTest {
@@ -54,7 +54,7 @@ class RustLogReferenceTest {
                     .toList()) {
                 JsonNode node = json.readTree(line);
                 cases.add(new Case(
-                        node.get("directive").asText(), node.get("parse").asText(), node.get("enabled_up_to")));
+                        node.get("directive").asString(), node.get("parse").asString(), node.get("enabled_up_to")));
             }
             return cases.stream();
         }
@@ -76,7 +76,7 @@ class RustLogReferenceTest {
                     .get(spans.getKey())
                     .properties()
                     .forEach(entry ->
-                            reference.put(entry.getKey(), entry.getValue().asText()));
+                            reference.put(entry.getKey(), entry.getValue().asString()));
             assertThat(passed).as("events in %s", spans.getKey()).isEqualTo(reference);
         }
         if (expected.parse().equals("ok")) {

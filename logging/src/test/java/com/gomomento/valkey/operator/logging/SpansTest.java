@@ -3,13 +3,13 @@ package com.gomomento.valkey.operator.logging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import tools.jackson.databind.JsonNode;
 
 class SpansTest {
 
@@ -36,7 +36,7 @@ class SpansTest {
 
         Spans.in(Span.of(Level.INFO, log.getName(), "request"), () -> log.info("inside"));
 
-        assertThat(capture.lines().getFirst().path("span").path("name").asText())
+        assertThat(capture.lines().getFirst().path("span").path("name").asString())
                 .isEqualTo("request");
     }
 
@@ -68,8 +68,8 @@ class SpansTest {
         List<JsonNode> lines = capture.lines();
         assertThat(lines.get(0).has("span")).isFalse();
         assertThat(lines.get(0).has("spans")).isFalse();
-        assertThat(lines.get(1).at("/span/object.ref").asText()).isEqualTo("a.ns1");
-        assertThat(lines.get(2).at("/span/name").asText()).isEqualTo("step");
+        assertThat(lines.get(1).at("/span/object.ref").asString()).isEqualTo("a.ns1");
+        assertThat(lines.get(2).at("/span/name").asString()).isEqualTo("step");
         assertThat(lines.get(2).get("spans")).hasSize(2);
     }
 

@@ -2,11 +2,11 @@ package com.gomomento.valkey.operator.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 class ThrowableTextTest {
 
@@ -24,8 +24,8 @@ class ThrowableTextTest {
 
         JsonNode fields = capture.line().get("fields");
         assertThat(JsonLineEncoderTest.names(fields)).containsExactly("message", "error", "stacktrace");
-        assertThat(fields.get("error").asText()).isEqualTo("java.lang.IllegalStateException: line 1\nline 2 \u0000");
-        assertThat(fields.get("stacktrace").asText())
+        assertThat(fields.get("error").asString()).isEqualTo("java.lang.IllegalStateException: line 1\nline 2 \u0000");
+        assertThat(fields.get("stacktrace").asString())
                 .startsWith("java.lang.IllegalStateException: line 1\nline 2 \u0000\n\tat "
                         + getClass().getName() + ".goesIntoTwoFieldsOfOneLine(ThrowableTextTest.java:");
     }
@@ -38,7 +38,7 @@ class ThrowableTextTest {
 
         log.atError().setCause(outer).log("m");
 
-        assertThat(capture.line().at("/fields/stacktrace").asText())
+        assertThat(capture.line().at("/fields/stacktrace").asString())
                 .contains("\n\tSuppressed: java.lang.UnsupportedOperationException\n\t\tat ")
                 .contains("\nCaused by: java.lang.IllegalArgumentException: inner\n\t")
                 .contains(" more frames");
@@ -52,7 +52,7 @@ class ThrowableTextTest {
 
         log.error("m", a);
 
-        assertThat(capture.line().at("/fields/stacktrace").asText())
+        assertThat(capture.line().at("/fields/stacktrace").asString())
                 .contains("Caused by: [circular reference: java.lang.IllegalStateException]");
     }
 
@@ -60,7 +60,7 @@ class ThrowableTextTest {
     void leavesRoomForTheCause() {
         log.error("m", new IllegalStateException(deep(500)));
 
-        assertThat(capture.line().at("/fields/stacktrace").asText())
+        assertThat(capture.line().at("/fields/stacktrace").asString())
                 .contains(".deep(ThrowableTextTest.java:")
                 .contains(" more frames\nCaused by: java.lang.IllegalArgumentException: deep\n\tat ");
     }
@@ -79,10 +79,10 @@ class ThrowableTextTest {
         log.error("m", new IllegalStateException("a" + "\ud83d\ude00".repeat(50_000)));
 
         JsonNode deep = capture.lines().get(0).get("fields");
-        assertThat(deep.get("stacktrace").asText().length()).isBetween(8_000, 8_192 + 10);
-        assertThat(deep.get("stacktrace").asText()).endsWith("... [cut]");
+        assertThat(deep.get("stacktrace").asString().length()).isBetween(8_000, 8_192 + 10);
+        assertThat(deep.get("stacktrace").asString()).endsWith("... [cut]");
         JsonNode wide = capture.lines().get(1).get("fields");
-        assertThat(wide.get("error").asText())
+        assertThat(wide.get("error").asString())
                 .hasSizeLessThanOrEqualTo(4_096 + 10)
                 .endsWith("\ud83d\ude00... [cut]");
     }
@@ -92,9 +92,9 @@ class ThrowableTextTest {
         log.atInfo().addKeyValue("reason", new IllegalStateException("a\nb")).log("m");
         log.info("failed with {} and more", new IllegalStateException("c").toString());
 
-        assertThat(capture.lines().get(0).at("/fields/reason").asText())
+        assertThat(capture.lines().get(0).at("/fields/reason").asString())
                 .isEqualTo("java.lang.IllegalStateException: a\nb");
-        assertThat(capture.lines().get(1).at("/fields/message").asText())
+        assertThat(capture.lines().get(1).at("/fields/message").asString())
                 .isEqualTo("failed with java.lang.IllegalStateException: c and more");
     }
 }

@@ -2,10 +2,6 @@ package com.gomomento.valkey.operator.app;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -19,6 +15,11 @@ import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.io.JsonStringEncoder;
+import tools.jackson.core.json.JsonFactory;
 
 /** As much of an API server as the {@link Training} needs. It has one namespace, its pods run at once, and its watches report nothing. */
 final class TrainingApiServer implements AutoCloseable {
@@ -43,7 +44,7 @@ final class TrainingApiServer implements AutoCloseable {
     }
 
     /** Stores a new object, and returns it. */
-    synchronized String create(String plural, String json) throws IOException {
+    synchronized String create(String plural, String json) {
         String key = plural + "/"
                 + text(field(field(merge(Map.of(), json), "metadata"), "name")).replace("\"", "");
         patch(key, json);
@@ -58,7 +59,7 @@ final class TrainingApiServer implements AutoCloseable {
     }
 
     /** Applies a JSON merge patch to an object such as {@code pods/name}, and returns the object. */
-    synchronized String patch(String key, String json) throws IOException {
+    synchronized String patch(String key, String json) {
         Object patched = merge(objects.getOrDefault(key, Map.of()), json);
         Object stored = merge(patched, "{\"metadata\": {\"resourceVersion\": \"" + ++version + "\"}}");
         objects.put(key, stored);
@@ -105,17 +106,17 @@ final class TrainingApiServer implements AutoCloseable {
         }
     }
 
-    private static Object merge(Object old, String patch) throws IOException {
-        try (JsonParser parser = JSON.createParser(patch)) {
+    private static Object merge(Object old, String patch) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), patch)) {
             parser.nextToken();
             return merge(old, parser);
         }
     }
 
-    private static Object merge(Object old, JsonParser patch) throws IOException {
+    private static Object merge(Object old, JsonParser patch) {
         if (patch.isExpectedStartObjectToken()) {
             Map<Object, Object> fields = new HashMap<>(old instanceof Map<?, ?> map ? map : Map.of());
-            for (String name = patch.nextFieldName(); name != null; name = patch.nextFieldName()) {
+            for (String name = patch.nextName(); name != null; name = patch.nextName()) {
                 patch.nextToken();
                 fields.put(name, merge(field(old, name), patch));
                 fields.remove(name, "null");
@@ -129,7 +130,7 @@ final class TrainingApiServer implements AutoCloseable {
             }
             return items.toString();
         }
-        return patch.hasToken(JsonToken.VALUE_STRING) ? quoted(patch.getText()) : patch.getText();
+        return patch.hasToken(JsonToken.VALUE_STRING) ? quoted(patch.getString()) : patch.getString();
     }
 
     private static Object field(Object object, String name) {
@@ -145,7 +146,9 @@ final class TrainingApiServer implements AutoCloseable {
     }
 
     private static String quoted(String text) {
-        return "\"" + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + "\"";
+        StringBuilder quoted = new StringBuilder("\"");
+        JsonStringEncoder.getInstance().quoteAsString(text, quoted);
+        return quoted.append('"').toString();
     }
 
     @Override

@@ -80,7 +80,7 @@ public final class BackupPlanner {
         view.backups().stream()
                 .filter(backup -> !backup.note().written())
                 .forEach(backup -> actions.add(new BackupAction.WriteStatus(backup, backup.status())));
-        return actions;
+        return List.copyOf(actions);
     }
 
     /**

@@ -1,16 +1,16 @@
 package com.gomomento.valkey.operator.kubernetes.http;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Reads JSON into maps and lists, and writes it. Typed Kubernetes models or Jackson's data binding would use more
@@ -38,10 +38,8 @@ public final class Json {
      */
     public static byte[] write(Object value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator generator = FACTORY.createGenerator(bytes)) {
+        try (JsonGenerator generator = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes)) {
             write(generator, value);
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing to memory failed", e);
         }
         return bytes.toByteArray();
     }
@@ -51,7 +49,7 @@ public final class Json {
         return new String(write(value), StandardCharsets.UTF_8);
     }
 
-    private static void write(JsonGenerator generator, Object value) throws IOException {
+    private static void write(JsonGenerator generator, Object value) {
         switch (value) {
             case null -> generator.writeNull();
             case Map<?, ?> map -> writeObject(generator, map);
@@ -65,7 +63,7 @@ public final class Json {
         }
     }
 
-    private static void writeArray(JsonGenerator generator, List<?> elements) throws IOException {
+    private static void writeArray(JsonGenerator generator, List<?> elements) {
         generator.writeStartArray();
         for (Object element : elements) {
             write(generator, element);
@@ -73,12 +71,12 @@ public final class Json {
         generator.writeEndArray();
     }
 
-    private static void writeObject(JsonGenerator generator, Map<?, ?> fields) throws IOException {
+    private static void writeObject(JsonGenerator generator, Map<?, ?> fields) {
         SortedMap<String, Object> sorted = new TreeMap<>();
         fields.forEach((name, value) -> sorted.put(String.valueOf(name), value));
         generator.writeStartObject();
         for (Map.Entry<String, Object> field : sorted.entrySet()) {
-            generator.writeFieldName(field.getKey());
+            generator.writeName(field.getKey());
             write(generator, field.getValue());
         }
         generator.writeEndObject();

@@ -1,11 +1,5 @@
 package com.gomomento.valkey.operator.kubernetes.http;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -15,6 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonRecyclerPools;
 
 /**
  * Reads Kubernetes objects into maps and lists while they arrive, within the limits of {@link DecodeLimits}. No valid JSON makes it fail, because one
@@ -39,7 +41,7 @@ public final class JsonReader implements AutoCloseable {
 
     /** Jackson's table of names would keep whatever names it has met, and its limits would end the whole answer. */
     private static final JsonFactory FACTORY = JsonFactory.builder()
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
             .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNameLength(Integer.MAX_VALUE)
@@ -68,10 +70,10 @@ public final class JsonReader implements AutoCloseable {
         KubeObject from(JsonReader reader) throws IOException;
     }
 
-    private JsonReader(InputStream json, DecodeLimits limits) throws IOException {
+    private JsonReader(InputStream json, DecodeLimits limits) {
         this.limits = limits;
         this.texts = new ClippedTexts(json, limits.longestText());
-        this.parser = FACTORY.createParser(texts);
+        this.parser = FACTORY.createParser(ObjectReadContext.empty(), texts);
     }
 
     /** Reads one object. */
@@ -96,7 +98,10 @@ public final class JsonReader implements AutoCloseable {
                 throw new NotJson(otherwise);
             }
             return reading.from(reader);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonIOException e) {
+            // The connection has failed, which says nothing about the answer.
+            throw e.getCause();
+        } catch (JacksonException e) {
             throw new NotJson(otherwise);
         }
     }
@@ -202,13 +207,13 @@ public final class JsonReader implements AutoCloseable {
         return switch (parser.currentToken()) {
             case START_OBJECT -> Optional.of(map(depth));
             case START_ARRAY -> Optional.of(array(depth));
-            case VALUE_STRING -> Optional.of(charge(parser.getText(), 0));
+            case VALUE_STRING -> Optional.of(charge(parser.getString(), 0));
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT ->
-                parser.getTextLength() > LONGEST_NAME ? Optional.empty() : Optional.of(parser.getNumberValue());
+                parser.getStringLength() > LONGEST_NAME ? Optional.empty() : Optional.of(parser.getNumberValue());
             case VALUE_TRUE -> Optional.of(true);
             case VALUE_FALSE -> Optional.of(false);
             case VALUE_NULL -> Optional.empty();
-            case NOT_AVAILABLE, END_OBJECT, END_ARRAY, FIELD_NAME, VALUE_EMBEDDED_OBJECT ->
+            case NOT_AVAILABLE, END_OBJECT, END_ARRAY, PROPERTY_NAME, VALUE_EMBEDDED_OBJECT ->
                 throw new NotJson("unexpected " + parser.currentToken() + " in JSON");
         };
     }
@@ -233,7 +238,7 @@ public final class JsonReader implements AutoCloseable {
     }
 
     /** Returns the current field's name, interned, because thousands of objects have the same few names. */
-    private String name() throws IOException {
+    private String name() {
         String name = parser.currentName();
         if (name.length() > LONGEST_SHARED_NAME) {
             return name;
@@ -253,7 +258,7 @@ public final class JsonReader implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
         parser.close();
     }
 }

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.kubernetes.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeId;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class ResourceEncoderTest {
 
@@ -59,8 +59,8 @@ class ResourceEncoderTest {
     void writesWhatOnlyPeopleAndTheScaleSubresourceRead() {
         JsonNode json = json(ResourceEncoder.clusterStatus(STATUS, cluster(Map.of()), NOW));
 
-        assertThat(json.path("ready").textValue()).isEqualTo("1/2");
-        assertThat(json.path("selector").textValue())
+        assertThat(json.path("ready").stringValue()).isEqualTo("1/2");
+        assertThat(json.path("selector").stringValue())
                 .isEqualTo("app.kubernetes.io/instance=orders,app.kubernetes.io/managed-by=valkey-operator,"
                         + "app.kubernetes.io/name=valkey,valkey.gomomento.com/role=primary");
         assertThat(json.has("formedAt")).isFalse();
@@ -95,8 +95,8 @@ class ResourceEncoderTest {
 
         JsonNode json = json(ResourceEncoder.clusterStatus(STATUS, before, NOW));
 
-        assertThat(json.at("/conditions/0/lastTransitionTime").textValue()).isEqualTo("2026-11-30T09:00:00Z");
-        assertThat(json.at("/conditions/1/lastTransitionTime").textValue()).isEqualTo("2026-11-30T12:00:00Z");
+        assertThat(json.at("/conditions/0/lastTransitionTime").stringValue()).isEqualTo("2026-11-30T09:00:00Z");
+        assertThat(json.at("/conditions/1/lastTransitionTime").stringValue()).isEqualTo("2026-11-30T12:00:00Z");
         assertThat(json.at("/conditions/1/observedGeneration").longValue()).isEqualTo(4);
     }
 
@@ -106,7 +106,7 @@ class ResourceEncoderTest {
 
         JsonNode json = json(ResourceEncoder.clusterStatus(STATUS, before, NOW));
 
-        assertThat(json.at("/conditions/0/lastTransitionTime").textValue()).isEqualTo("2026-11-30T12:00:00Z");
+        assertThat(json.at("/conditions/0/lastTransitionTime").stringValue()).isEqualTo("2026-11-30T12:00:00Z");
     }
 
     @Test

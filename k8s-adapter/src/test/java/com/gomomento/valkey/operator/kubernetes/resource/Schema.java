@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One of the shipped CustomResourceDefinitions. Fields are named by their path in an object, for instance
@@ -76,7 +76,7 @@ final class Schema {
         leaves(path.substring(0, path.indexOf('.')))
                 .getOrDefault(path, definition)
                 .path("enum")
-                .forEach(word -> words.add(word.asText()));
+                .forEach(word -> words.add(word.asString()));
         return words;
     }
 
@@ -95,7 +95,7 @@ final class Schema {
     private static void collectUndescribed(String path, JsonNode schema, List<String> undescribed) {
         schema.path("properties").properties().forEach(field -> {
             String below = path + "." + field.getKey();
-            if (field.getValue().path("description").asText().isBlank()) {
+            if (field.getValue().path("description").asString().isBlank()) {
                 undescribed.add(below);
             }
             collectUndescribed(below, field.getValue(), undescribed);
@@ -108,7 +108,7 @@ final class Schema {
     }
 
     private static void collect(String path, JsonNode schema, Map<String, JsonNode> leaves) {
-        switch (schema.path("type").asText()) {
+        switch (schema.path("type").asString()) {
             case "object" -> {
                 schema.path("properties")
                         .properties()
@@ -124,9 +124,9 @@ final class Schema {
 
     private static Object example(JsonNode schema) {
         if (schema.has("enum")) {
-            return schema.path("enum").path(0).asText();
+            return schema.path("enum").path(0).asString();
         }
-        return switch (schema.path("type").asText()) {
+        return switch (schema.path("type").asString()) {
             case "object" -> exampleObject(schema);
             case "array" -> new ArrayList<>(List.of(example(schema.path("items"))));
             case "integer", "number" -> Math.max(1, schema.path("minimum").asInt());
@@ -145,9 +145,9 @@ final class Schema {
     }
 
     private static String exampleText(JsonNode schema) {
-        if (schema.path("format").asText().equals("date-time")) {
+        if (schema.path("format").asString().equals("date-time")) {
             return "2026-11-30T12:00:00Z";
         }
-        return schema.path("pattern").asText().contains("{40}") ? "a".repeat(40) : "text";
+        return schema.path("pattern").asString().contains("{40}") ? "a".repeat(40) : "text";
     }
 }

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.kubernetes.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.gomomento.valkey.operator.core.access.Validity;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
@@ -60,6 +59,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 /** Compares the shipped schemas with the code. The integration tests check them in a real API server. */
 class SchemaTest {
@@ -170,12 +170,12 @@ class SchemaTest {
     void namesTheKindAsTheCodeDoes(ValkeyKind kind) {
         JsonNode spec = Schema.of(kind).definition().path("spec");
 
-        assertThat(spec.path("group").asText()).isEqualTo(ValkeyKind.GROUP);
-        assertThat(spec.path("scope").asText()).isEqualTo(kind.namespaced() ? "Namespaced" : "Cluster");
-        assertThat(spec.at("/names/kind").asText()).isEqualTo(kind.kind());
-        assertThat(spec.at("/names/plural").asText()).isEqualTo(kind.plural());
+        assertThat(spec.path("group").asString()).isEqualTo(ValkeyKind.GROUP);
+        assertThat(spec.path("scope").asString()).isEqualTo(kind.namespaced() ? "Namespaced" : "Cluster");
+        assertThat(spec.at("/names/kind").asString()).isEqualTo(kind.kind());
+        assertThat(spec.at("/names/plural").asString()).isEqualTo(kind.plural());
         assertThat(spec.path("versions")).hasSize(1);
-        assertThat(spec.at("/versions/0/name").asText()).isEqualTo(ValkeyKind.VERSION);
+        assertThat(spec.at("/versions/0/name").asString()).isEqualTo(ValkeyKind.VERSION);
     }
 
     @ParameterizedTest
@@ -328,7 +328,7 @@ class SchemaTest {
         List<String> names = new ArrayList<>();
         for (JsonNode column : Schema.of(kind).version().path("additionalPrinterColumns")) {
             if (column.path("priority").asInt() == priority) {
-                names.add(column.path("name").asText());
+                names.add(column.path("name").asString());
             }
         }
         return String.join(", ", names);

@@ -1,7 +1,5 @@
 package com.gomomento.valkey.operator.mover.manifest;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.backup.Provenance;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.store.Store;
@@ -16,6 +14,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The file that marks a folder as a complete backup. A parsed manifest covers each slot exactly once.

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.mover.manifest;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.backup.BackupFolder;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Provenance;
@@ -18,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The backups in a store, as their manifests describe them.

@@ -38,7 +38,10 @@ final class GzipMembers extends InputStream {
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-        while (length > 0) {
+        if (length == 0) {
+            return 0;
+        }
+        while (true) {
             if (!inMember && !beginMember()) {
                 return -1;
             }
@@ -51,7 +54,6 @@ final class GzipMembers extends InputStream {
                 return count;
             }
         }
-        return 0;
     }
 
     private int inflate(byte[] into, int offset, int length) throws IOException {

@@ -152,7 +152,7 @@ final class VolumeStore implements Store {
                     names.add(String.valueOf(file.getFileName()));
                 }
             }
-            return names;
+            return List.copyOf(names);
         } catch (NoSuchFileException | NotDirectoryException e) {
             return List.of();
         } catch (IOException e) {

@@ -1,11 +1,7 @@
 package com.gomomento.valkey.operator.mover.task;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -13,11 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A JSON object. A field that is missing or of the wrong type is a {@link Refusal} that names it. Unknown fields are ignored. */
 public final class Fields {
     /** Reads and writes trees. */
-    public static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    public static final ObjectMapper JSON = new ObjectMapper();
 
     private final JsonNode node;
     private final String document;
@@ -35,7 +34,7 @@ public final class Fields {
                 throw new Refusal(document + " is damaged: it is no JSON object");
             }
             return new Fields(root, document);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new Refusal(document + " is damaged: it is no JSON", e);
         }
     }
@@ -47,7 +46,7 @@ public final class Fields {
 
     /** Returns a text, unless it is absent or empty. */
     public Optional<String> optionalText(String name) {
-        return field(name, JsonNode::isTextual).map(JsonNode::asText).filter(text -> !text.isEmpty());
+        return field(name, JsonNode::isString).map(JsonNode::asString).filter(text -> !text.isEmpty());
     }
 
     /** Returns a text that is not empty. */
@@ -138,7 +137,7 @@ public final class Fields {
 
     /** Returns a list of texts, which is empty if it is absent. */
     public List<String> texts(String name) {
-        return list(name, JsonNode::isTextual).stream().map(JsonNode::asText).toList();
+        return list(name, JsonNode::isString).stream().map(JsonNode::asString).toList();
     }
 
     /** Returns the refusal for a field whose value can't be used. */

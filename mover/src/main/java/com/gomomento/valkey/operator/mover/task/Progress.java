@@ -1,12 +1,12 @@
 package com.gomomento.valkey.operator.mover.task;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * How far the task is. Any thread may call it, as often as it likes: only a new phase, {@link #tick} and {@link #finish} write a
@@ -171,7 +171,7 @@ public final class Progress {
     private void write() {
         String line = report.put("keys", keys).put("bytes", bytes).toString();
         while (line.getBytes(StandardCharsets.UTF_8).length > LONGEST_REPORT) {
-            String message = report.path("message").asText();
+            String message = report.path("message").asString();
             int kept = message.offsetByCodePoints(0, message.codePointCount(0, message.length()) * 3 / 4);
             line = report.put("message", message.substring(0, kept) + "...").toString();
         }

@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.mover.task;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.backup.Provenance;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The JSON of a {@link Provenance}, which is the same in a task and in a manifest. */
 public final class ProvenanceFields {

@@ -1,7 +1,5 @@
 package com.gomomento.valkey.operator.harness.scenario;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -11,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The API server's own record of what the operator asked of it. */
 public final class AuditLog {
@@ -112,27 +112,30 @@ public final class AuditLog {
 
     private static Request request(JsonNode event) {
         JsonNode object = event.path("objectRef");
-        String subresource = object.path("subresource").asText();
+        String subresource = object.path("subresource").asString();
         return new Request(
-                event.path("requestReceivedTimestamp").asText(),
+                event.path("requestReceivedTimestamp").asString(),
                 event.path("user")
                         .path("extra")
                         .path("authentication.kubernetes.io/pod-name")
                         .path(0)
-                        .asText(),
-                event.path("verb").asText(),
-                object.path("apiGroup").asText(),
-                object.path("resource").asText() + (subresource.isEmpty() ? "" : "/" + subresource),
-                object.path("namespace").asText(),
-                object.path("name").asText(),
+                        .asString(),
+                event.path("verb").asString(),
+                object.path("apiGroup").asString(),
+                object.path("resource").asString() + (subresource.isEmpty() ? "" : "/" + subresource),
+                object.path("namespace").asString(),
+                object.path("name").asString(),
                 event.path("responseStatus").path("code").asInt(),
                 event.path("annotations")
                                 .path("authorization.k8s.io/decision")
-                                .asText()
+                                .asString()
                                 .equals("forbid")
-                        || event.path("responseStatus").path("message").asText().contains(Confinement.REFUSAL),
-                Set.of("events", "leases").contains(object.path("resource").asText())
-                        || (object.path("resource").asText().equals("valkeyconfigs") && subresource.equals("status"))
-                        || event.path("requestURI").asText().endsWith("fieldManager=valkey-operator-utilization"));
+                        || event.path("responseStatus")
+                                .path("message")
+                                .asString()
+                                .contains(Confinement.REFUSAL),
+                Set.of("events", "leases").contains(object.path("resource").asString())
+                        || (object.path("resource").asString().equals("valkeyconfigs") && subresource.equals("status"))
+                        || event.path("requestURI").asString().endsWith("fieldManager=valkey-operator-utilization"));
     }
 }

@@ -1,9 +1,9 @@
 package com.gomomento.valkey.operator.harness.scenario;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A ValkeyCluster as the API server shows it; texts are empty and numbers 0 where nothing stands.
@@ -68,20 +68,20 @@ public record ClusterView(
         List<Node> nodes = new ArrayList<>();
         for (JsonNode node : status.path("nodes")) {
             nodes.add(new Node(
-                    node.path("name").asText(),
+                    node.path("name").asString(),
                     node.path("shard").asInt(),
-                    node.path("role").asText(),
-                    node.path("lifecycle").asText(),
+                    node.path("role").asString(),
+                    node.path("lifecycle").asString(),
                     node.path("ready").asBoolean()));
         }
         List<String> conditions = new ArrayList<>();
         for (JsonNode condition : status.path("conditions")) {
-            conditions.add(condition.path("type").asText() + "="
-                    + condition.path("status").asText());
+            conditions.add(condition.path("type").asString() + "="
+                    + condition.path("status").asString());
         }
         return new ClusterView(
-                metadata.path("name").asText(),
-                metadata.path("uid").asText(),
+                metadata.path("name").asString(),
+                metadata.path("uid").asString(),
                 metadata.path("generation").asLong(),
                 metadata.has("deletionTimestamp"),
                 spec.has("autoscaling")
@@ -89,17 +89,17 @@ public record ClusterView(
                                 / (1 + spec.path("replicasPerShard").asInt())
                         : spec.path("shards").asInt(),
                 spec.path("replicasPerShard").asInt(),
-                status.path("state").asText(),
-                status.path("message").asText(),
+                status.path("state").asString(),
+                status.path("message").asString(),
                 status.path("observedGeneration").asLong(),
-                status.path("ready").asText(),
+                status.path("ready").asString(),
                 status.path("readyNodes").asInt(),
                 status.path("desiredNodes").asInt(),
                 status.path("shards").asInt(),
                 status.path("slotsAssigned").asInt(),
-                status.path("version").asText(),
-                status.path("endpoint").asText(),
-                status.path("formedAt").asText(),
+                status.path("version").asString(),
+                status.path("endpoint").asString(),
+                status.path("formedAt").asString(),
                 nodes,
                 conditions);
     }

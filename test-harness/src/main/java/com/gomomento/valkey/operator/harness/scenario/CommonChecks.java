@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.harness.scenario;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -21,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The checks that every case ends with, under the names that the cases give them. Each is asked of every live node, and of

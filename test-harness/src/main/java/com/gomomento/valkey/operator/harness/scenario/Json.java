@@ -1,8 +1,8 @@
 package com.gomomento.valkey.operator.harness.scenario;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Reads single fields of objects. */
 final class Json {
@@ -22,6 +22,6 @@ final class Json {
         for (String field : path) {
             node = node.path(field);
         }
-        return node.asText();
+        return node.asString();
     }
 }

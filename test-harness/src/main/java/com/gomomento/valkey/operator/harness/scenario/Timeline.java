@@ -1,8 +1,5 @@
 package com.gomomento.valkey.operator.harness.scenario;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -12,6 +9,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What a person needs to understand a scenario that failed: what happened in which order, and how things stand now. */
 public final class Timeline {
@@ -54,9 +54,9 @@ public final class Timeline {
         Instant at = Instant.parse(line.writtenAt());
         try {
             JsonNode json = JSON.readTree(line.text());
-            Instant saidAt = Instant.parse(json.path("timestamp").asText(line.writtenAt()));
-            return new Entry(saidAt, "[operator] " + json.path("level").asText() + " " + json.path("fields"));
-        } catch (JsonProcessingException e) {
+            Instant saidAt = Instant.parse(json.path("timestamp").asString(line.writtenAt()));
+            return new Entry(saidAt, "[operator] " + json.path("level").asString() + " " + json.path("fields"));
+        } catch (JacksonException e) {
             return new Entry(at, "[operator] " + line.text());
         }
     }

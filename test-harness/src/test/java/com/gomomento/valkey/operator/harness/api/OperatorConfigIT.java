@@ -34,7 +34,7 @@ class OperatorConfigIT {
             assertThat(guest.lines()).singleElement().satisfies(line -> {
                 assertThat(line.level()).isEqualTo("ERROR");
                 assertThat(line.message()).isEqualTo("operator configuration is invalid, stopping");
-                assertThat(line.field("error").asText())
+                assertThat(line.field("error").asString())
                         .contains("defaultZoneSpread", "'sideways'", "bestEffort or required");
             });
         }
@@ -75,7 +75,8 @@ class OperatorConfigIT {
 
             assertThat(guest.lines().getFirst()).satisfies(line -> {
                 assertThat(line.message()).isEqualTo("GLIDE cannot be loaded, using sockets");
-                assertThat(line.field("error").asText()).startsWith("GLIDE's native library can't be loaded into /usr");
+                assertThat(line.field("error").asString())
+                        .startsWith("GLIDE's native library can't be loaded into /usr");
             });
         }
     }

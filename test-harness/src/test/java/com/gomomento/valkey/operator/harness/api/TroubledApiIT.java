@@ -64,7 +64,7 @@ class TroubledApiIT {
             Scenario scenario, ApiProxy proxy, GuestOperator guest) {
         guest.awaitRunning();
         LogLine told = guest.awaitLine("watch failed, will retry", HEALS);
-        assertThat(told.field("kind").asText()).isNotBlank();
+        assertThat(told.field("kind").asString()).isNotBlank();
         ValkeyClusterHandle cluster = scenario.cluster("shop", 1, 1);
         proxy.hideCustomResources(false);
         scenario.check(cluster).settled(HEALS);
@@ -80,7 +80,7 @@ class TroubledApiIT {
                 "the log to name the verb and the resource that are forbidden",
                 () -> guest.lines().stream()
                         .anyMatch(line -> line.message().equals("watch failed, will retry")
-                                && line.field("error").asText().contains("cannot list resource")));
+                                && line.field("error").asString().contains("cannot list resource")));
         List<String> before = podNames(cluster);
         scenario.faults().kill(cluster.member(0, false));
         Patience.throughout(
@@ -111,7 +111,7 @@ class TroubledApiIT {
                 HEALS,
                 "the refusal to be told in one line",
                 () -> guest.lines().stream()
-                        .anyMatch(line -> line.field("error").asText().contains("first line\nsecond \"line\"")));
+                        .anyMatch(line -> line.field("error").asString().contains("first line\nsecond \"line\"")));
         proxy.refuse((method, path) -> Optional.empty());
         scenario.check(cluster).settled(HEALS);
     }

@@ -35,7 +35,7 @@ class BoundaryTest {
     private static final String BASE = "com.gomomento.valkey.operator.";
     private static final String PLAN = BASE + "core.plan";
     private static final List<String> FOREIGN =
-            List.of("io.fabric8.", "glide.", "com.fasterxml.jackson.", "ch.qos.logback.", "tools.jackson.");
+            List.of("io.fabric8.", "glide.", "tools.jackson.", "ch.qos.logback.", "com.fasterxml.");
 
     @ArchTest
     static final ArchRule CORE_KNOWS_ONLY_JAVA = classes()

@@ -1,8 +1,5 @@
 package com.gomomento.valkey.operator.harness.conformance;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -23,6 +20,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Calls to the API server in {@code KUBECONFIG}, in a namespace and with a node that are gone when this is closed. */
 final class ApiCalls implements AutoCloseable {
@@ -36,7 +36,7 @@ final class ApiCalls implements AutoCloseable {
     record Answer(int code, JsonNode body) {
 
         String reason() {
-            return body.path("reason").asText();
+            return body.path("reason").asString();
         }
 
         boolean done() {
@@ -126,7 +126,7 @@ final class ApiCalls implements AutoCloseable {
                             .build();
             HttpResponse<String> response = http.sendAsync(built, String.class).get(30, TimeUnit.SECONDS);
             return new Answer(response.code(), MAPPER.readTree(response.body()));
-        } catch (JsonProcessingException | ExecutionException | TimeoutException e) {
+        } catch (JacksonException | ExecutionException | TimeoutException e) {
             throw new AssertionError(method + " " + path + " failed", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

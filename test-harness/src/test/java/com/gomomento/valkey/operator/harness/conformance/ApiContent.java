@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.harness.conformance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** What objects hold, as the model has it and as JSON: the same value gives the same words on both sides. */
 final class ApiContent {
@@ -313,23 +313,23 @@ final class ApiContent {
         JsonNode status = object.path(STATUS);
         return switch (kind) {
             case CLUSTER ->
-                "generation=" + object.path(METADATA).path("generation").asText() + " shards="
-                        + spec.path("shards").asText() + " state="
-                        + status.path("state").asText();
+                "generation=" + object.path(METADATA).path("generation").asString() + " shards="
+                        + spec.path("shards").asString() + " state="
+                        + status.path("state").asString();
             case NODE ->
-                "shard=" + spec.path("shard").asText() + " lifecycle="
-                        + status.path("lifecycle").asText() + " podUID="
-                        + status.path("podUID").asText();
+                "shard=" + spec.path("shard").asString() + " lifecycle="
+                        + status.path("lifecycle").asString() + " podUID="
+                        + status.path("podUID").asString();
             case POD -> podWords(object);
             case SERVICE -> "";
-            case CONFIG_MAP -> object.path("data").path(CONFIG_KEY).asText();
+            case CONFIG_MAP -> object.path("data").path(CONFIG_KEY).asString();
             case SECRET ->
                 new String(
                         Base64.getDecoder()
-                                .decode(object.path("data").path("users.acl").asText()),
+                                .decode(object.path("data").path("users.acl").asString()),
                         StandardCharsets.UTF_8);
             case DISRUPTION_BUDGET ->
-                "minAvailable=" + spec.path("minAvailable").asText();
+                "minAvailable=" + spec.path("minAvailable").asString();
             case CONFIG, IMAGE, BACKUP, MOVER, CLAIM, READER ->
                 throw new IllegalArgumentException(kind + " is not compared");
         };
@@ -339,15 +339,15 @@ final class ApiContent {
         JsonNode status = pod.path(STATUS);
         boolean ready = false;
         for (JsonNode condition : status.path("conditions")) {
-            ready |= condition.path("type").asText().equals("Ready")
-                    && condition.path("status").asText().equals("True");
+            ready |= condition.path("type").asString().equals("Ready")
+                    && condition.path("status").asString().equals("True");
         }
         JsonNode ended = status.path("containerStatuses").path(0).path("state").path("terminated");
-        return "label=" + pod.path(METADATA).path("labels").path("v").asText() + " annotation="
-                + pod.path(METADATA).path("annotations").path("v").asText() + " phase="
-                + status.path("phase").asText().toUpperCase(java.util.Locale.ROOT) + " ready=" + ready + " bound="
+        return "label=" + pod.path(METADATA).path("labels").path("v").asString() + " annotation="
+                + pod.path(METADATA).path("annotations").path("v").asString() + " phase="
+                + status.path("phase").asString().toUpperCase(java.util.Locale.ROOT) + " ready=" + ready + " bound="
                 + pod.path(SPEC).has("nodeName") + " ip="
-                + status.path("podIP").asText() + " exit="
-                + ended.path("reason").asText() + ended.path("exitCode").asText();
+                + status.path("podIP").asString() + " exit="
+                + ended.path("reason").asString() + ended.path("exitCode").asString();
     }
 }

@@ -1,7 +1,5 @@
 package com.gomomento.valkey.operator.harness.conformance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.gomomento.valkey.operator.harness.conformance.ApiRequest.Named;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
@@ -12,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The API server in {@code KUBECONFIG}, in a namespace that is gone when this is closed. Pods are bound to a node of the same
@@ -42,7 +42,7 @@ final class ApiRealSide implements ApiSide, AutoCloseable {
                     .body()
                     .path("metadata")
                     .path("resourceVersion")
-                    .asText();
+                    .asString();
             watches.put(
                     kind,
                     new ApiWatch(
@@ -84,10 +84,10 @@ final class ApiRealSide implements ApiSide, AutoCloseable {
             case 409 -> answer.reason().equals("AlreadyExists") ? "AlreadyExists" : "Conflict";
             // The model knows no other value that is not allowed.
             case 422 ->
-                answer.body().path("message").asText().contains("metadata.uid: Invalid value")
+                answer.body().path("message").asString().contains("metadata.uid: Invalid value")
                         ? "Invalid"
-                        : "Invalid " + answer.body().path("message").asText();
-            default -> answer.code() + " " + answer.body().path("message").asText();
+                        : "Invalid " + answer.body().path("message").asString();
+            default -> answer.code() + " " + answer.body().path("message").asString();
         };
     }
 
@@ -209,7 +209,7 @@ final class ApiRealSide implements ApiSide, AutoCloseable {
     /** As the adapter tells it: an answer to a delete shows the object if it lingers, else a Status or its last state. */
     private static boolean lingers(Kind kind, JsonNode body) {
         JsonNode metadata = body.path("metadata");
-        return body.path("kind").asText().equals(ApiCalls.word(kind))
+        return body.path("kind").asString().equals(ApiCalls.word(kind))
                 && metadata.has("deletionTimestamp")
                 && metadata.path("deletionGracePeriodSeconds").asLong() > 0;
     }
@@ -232,7 +232,7 @@ final class ApiRealSide implements ApiSide, AutoCloseable {
         String path = api.path(Kind.POD) + "?labelSelector=v%3D" + value;
         for (JsonNode object : api.call("GET", path, "", Map.of()).body().path("items")) {
             if (isCompared(object)) {
-                found.add(object.path("metadata").path("name").asText());
+                found.add(object.path("metadata").path("name").asString());
             }
         }
         return found;
@@ -255,8 +255,8 @@ final class ApiRealSide implements ApiSide, AutoCloseable {
         while (true) {
             ApiWatch.Event event = watch.next();
             JsonNode metadata = event.object().path("metadata");
-            if (metadata.path("name").asText().equals(FENCE)
-                    && metadata.path("labels").path("fence").asText().equals(mark)) {
+            if (metadata.path("name").asString().equals(FENCE)
+                    && metadata.path("labels").path("fence").asString().equals(mark)) {
                 return news;
             }
             if (isCompared(event.object())) {
@@ -267,14 +267,14 @@ final class ApiRealSide implements ApiSide, AutoCloseable {
 
     /** Kubernetes puts a ConfigMap of its own into every namespace. */
     private static boolean isCompared(JsonNode object) {
-        String name = object.path("metadata").path("name").asText();
+        String name = object.path("metadata").path("name").asString();
         return !name.equals(FENCE) && !name.equals("kube-root-ca.crt");
     }
 
     private String line(Kind kind, JsonNode object) {
         JsonNode metadata = object.path("metadata");
-        String owner = metadata.path("ownerReferences").path(0).path("uid").asText();
-        return metadata.path("name").asText() + " " + name(uid(object))
+        String owner = metadata.path("ownerReferences").path(0).path("uid").asString();
+        return metadata.path("name").asString() + " " + name(uid(object))
                 + (owner.isEmpty() ? "" : " of " + name(owner))
                 + (metadata.has("deletionTimestamp") ? " terminating " : " ") + ApiContent.words(kind, object);
     }
@@ -301,7 +301,9 @@ final class ApiRealSide implements ApiSide, AutoCloseable {
         ApiCalls.Answer answer = api.call(
                 "GET", api.path(kind) + "?watch=true&timeoutSeconds=1&resourceVersion=" + version, "", Map.of());
         JsonNode event = answer.body().path("object");
-        return event.path("kind").asText().equals("Status") ? event.path("code").asInt() : answer.code();
+        return event.path("kind").asString().equals("Status")
+                ? event.path("code").asInt()
+                : answer.code();
     }
 
     private static Map<String, Object> body(Map<String, Object> metadata, Map<String, Object> rest) {
@@ -311,11 +313,11 @@ final class ApiRealSide implements ApiSide, AutoCloseable {
     }
 
     private static String uid(JsonNode object) {
-        return object.path("metadata").path("uid").asText();
+        return object.path("metadata").path("uid").asString();
     }
 
     private static String version(JsonNode object) {
-        return object.path("metadata").path("resourceVersion").asText();
+        return object.path("metadata").path("resourceVersion").asString();
     }
 
     @Override

@@ -2,8 +2,6 @@ package com.gomomento.valkey.operator.harness.crd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.access.Validity;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
@@ -54,6 +52,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What a real API server keeps of the operator's writes, and what it shows to users. */
 class CustomResourcesIT {
@@ -241,7 +241,7 @@ class CustomResourcesIT {
             JsonNode scale = get(cluster, "/scale", "application/json");
             assertThat(scale.at("/spec/replicas").asInt()).isEqualTo(2);
             assertThat(scale.at("/status/replicas").asInt()).isEqualTo(STATUS.shards());
-            assertThat(scale.at("/status/selector").asText())
+            assertThat(scale.at("/status/selector").asString())
                     .isEqualTo("app.kubernetes.io/instance="
                             + cluster.getMetadata().getName()
                             + ",app.kubernetes.io/managed-by=valkey-operator,app.kubernetes.io/name=valkey"
@@ -294,10 +294,10 @@ class CustomResourcesIT {
         JsonNode table = get(cluster, "", "application/json;as=Table;v=v1;g=meta.k8s.io");
         List<String> names = new ArrayList<>();
         table.path("columnDefinitions")
-                .forEach(column -> names.add(column.path("name").asText()));
+                .forEach(column -> names.add(column.path("name").asString()));
         Map<String, String> row = new TreeMap<>();
         for (int index = 0; index < names.size(); index++) {
-            row.put(names.get(index), table.at("/rows/0/cells").path(index).asText());
+            row.put(names.get(index), table.at("/rows/0/cells").path(index).asString());
         }
         return row;
     }

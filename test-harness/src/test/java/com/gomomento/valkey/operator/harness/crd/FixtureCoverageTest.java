@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.harness.crd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.gomomento.valkey.operator.harness.crd.Fixture.Accepted;
 import com.gomomento.valkey.operator.harness.crd.Fixture.Refused;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
@@ -14,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 /** No rule goes untested: each has a fixture that provokes it. */
 class FixtureCoverageTest {
@@ -37,7 +37,7 @@ class FixtureCoverageTest {
         for (JsonNode rules : definition(kind).findValues("x-kubernetes-validations")) {
             for (JsonNode rule : rules) {
                 String sentence = sentence(rule);
-                assertThat(refusals).as(rule.path("rule").asText()).anyMatch(text -> text.contains(sentence));
+                assertThat(refusals).as(rule.path("rule").asString()).anyMatch(text -> text.contains(sentence));
             }
         }
     }
@@ -58,7 +58,7 @@ class FixtureCoverageTest {
     void saysOfEveryRuleWhatIsAllowed(ValkeyKind kind) {
         for (JsonNode rules : definition(kind).findValues("x-kubernetes-validations")) {
             for (JsonNode rule : rules) {
-                assertThat(rule.path("message").asText()).isNotBlank();
+                assertThat(rule.path("message").asString()).isNotBlank();
                 assertThat(sentence(rule)).containsPattern(ADVICE);
             }
         }
@@ -72,9 +72,9 @@ class FixtureCoverageTest {
     /** The fixed part of a rule's error: the longest text with advice in its expression, or its message. */
     private static String sentence(JsonNode rule) {
         if (!rule.has("messageExpression")) {
-            return rule.path("message").asText();
+            return rule.path("message").asString();
         }
-        return LITERAL.matcher(rule.path("messageExpression").asText())
+        return LITERAL.matcher(rule.path("messageExpression").asString())
                 .results()
                 .map(match -> match.group(1).replace("\\'", "'"))
                 .flatMap(text -> Arrays.stream(text.split("%d")))

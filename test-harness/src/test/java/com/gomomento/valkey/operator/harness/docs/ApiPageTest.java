@@ -205,7 +205,7 @@ class ApiPageTest {
         List<String> limits = new ArrayList<>();
         if (!field.getEnum().isEmpty()) {
             limits.add(field.getEnum().stream()
-                    .map(value -> value.asText())
+                    .map(value -> value.asString())
                     .collect(Collectors.joining(", ", "one of ", "")));
         }
         if (field.getMinimum() != null) {

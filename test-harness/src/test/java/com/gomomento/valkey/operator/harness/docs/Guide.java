@@ -2,11 +2,11 @@ package com.gomomento.valkey.operator.harness.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A production guide, and its manifest. */
 public enum Guide {
@@ -57,7 +57,7 @@ public enum Guide {
         /** Returns the objects of a kind. */
         public List<ObjectNode> all(String kind) {
             return objects.stream()
-                    .filter(object -> object.path("kind").asText().equals(kind))
+                    .filter(object -> object.path("kind").asString().equals(kind))
                     .toList();
         }
 
@@ -69,7 +69,7 @@ public enum Guide {
 
         /** Returns a quantity in that spec, in cores, bytes or pieces. */
         public double amount(String kind, String pointer) {
-            return new Quantity(spec(kind).requiredAt(pointer).asText())
+            return new Quantity(spec(kind).requiredAt(pointer).asString())
                     .getNumericalAmount()
                     .doubleValue();
         }

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.harness.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.gomomento.valkey.operator.harness.mover.SeaweedFs;
 import com.gomomento.valkey.operator.harness.scenario.Backups;
 import com.gomomento.valkey.operator.harness.scenario.Kubectl;
@@ -13,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** Runs every command of a production guide. Only the namespace and the store's address differ from what is shipped. */
 record GuideRun(Guide guide, Scenario scenario, Path folder) {
@@ -78,7 +78,7 @@ record GuideRun(Guide guide, Scenario scenario, Path folder) {
         kubectl.run("delete", "--ignore-not-found", "-f", folder.resolve(RIGHTS).toString());
         for (String kind : List.of("ValkeyConfig", "ValkeyImage", "ValkeyRole")) {
             for (JsonNode object : guide.manifest().all(kind)) {
-                String name = object.at("/metadata/name").asText();
+                String name = object.at("/metadata/name").asString();
                 kubectl.run("delete", "--ignore-not-found", kind, here(name));
             }
         }

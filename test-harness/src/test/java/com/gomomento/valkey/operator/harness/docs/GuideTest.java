@@ -2,12 +2,12 @@ package com.gomomento.valkey.operator.harness.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 /** The manifests of the production guides have all that their pages promise. */
 class GuideTest {
@@ -26,13 +26,13 @@ class GuideTest {
                         "/backup/schedule",
                         "/backup/retention/maxAge"))
                 .allSatisfy(field ->
-                        assertThat(cluster.at(field).asText()).as(field).isNotEmpty());
+                        assertThat(cluster.at(field).asString()).as(field).isNotEmpty());
         assertThat(cluster.path("replicasPerShard").asInt()).isPositive();
-        assertThat(cluster.at("/placement/zoneSpread").asText()).isEqualTo("required");
-        assertThat(manifest.spec("ValkeyConfig").at("/valkey/maxmemory-policy").asText())
+        assertThat(cluster.at("/placement/zoneSpread").asString()).isEqualTo("required");
+        assertThat(manifest.spec("ValkeyConfig").at("/valkey/maxmemory-policy").asString())
                 .isEqualTo("noeviction");
         JsonNode labels = manifest.all("Namespace").getFirst().at("/metadata/labels");
-        assertThat(labels.path("pod-security.kubernetes.io/enforce").asText()).isEqualTo("restricted");
+        assertThat(labels.path("pod-security.kubernetes.io/enforce").asString()).isEqualTo("restricted");
     }
 
     /** NetworkPoliciesIT enforces that sample. Its first three policies are those of servers and movers. */
@@ -66,8 +66,8 @@ class GuideTest {
         assertThat(Pages.lines(guide.page))
                 .contains("| **total** | **%s** | **%s** | **%d** |"
                         .formatted(
-                                hard.path("requests.cpu").asText(),
-                                hard.path("requests.memory").asText(),
+                                hard.path("requests.cpu").asString(),
+                                hard.path("requests.memory").asString(),
                                 claims));
     }
 

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.harness.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.harness.mover.SeaweedFs;
 import com.gomomento.valkey.operator.harness.scenario.Backups;
 import com.gomomento.valkey.operator.harness.scenario.Door;
@@ -26,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Applies the manifest of each platform's page under that platform's rules, and takes a backup. The API server checks the manifest as it is
@@ -130,7 +130,7 @@ class PlatformPagesIT {
                 .replaceAll("roleRef: (writer|cluster-client)", "roleRef: " + scenario.fullRole());
         Map<String, ObjectNode> byKind = Stream.of(renamed.split("(?m)^---$"))
                 .map(document -> Serialization.unmarshal("---\n" + document, ObjectNode.class))
-                .collect(Collectors.toMap(object -> object.path("kind").asText(), object -> object));
+                .collect(Collectors.toMap(object -> object.path("kind").asString(), object -> object));
         byKind.keySet().removeAll(List.of("StorageClass", "PersistentVolume"));
         byKind.forEach((kind, object) -> {
             switch (kind) {

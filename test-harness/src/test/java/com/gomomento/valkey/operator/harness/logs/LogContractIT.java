@@ -97,7 +97,7 @@ class LogContractIT {
     /** One line an action, none for what was not done. */
     private static void steps(Bench bench, ValkeyClusterHandle cluster, int pods) {
         List<String> made = lines(bench, cluster, "creating Pod for node").stream()
-                .map(line -> line.field("pod").asText())
+                .map(line -> line.field("pod").asString())
                 .toList();
         assertThat(made)
                 .containsExactlyInAnyOrderElementsOf(cluster.pods().stream()
@@ -114,8 +114,8 @@ class LogContractIT {
         assertThat(lines(bench, cluster, "cluster formed, transitioning to Active"))
                 .hasSize(1);
         assertThat(lines(bench, cluster, "cluster meet issued").stream()
-                        .map(line -> line.field("node").asText()
-                                + line.field("peers").asText()))
+                        .map(line -> line.field("node").asString()
+                                + line.field("peers").asString()))
                 .doesNotHaveDuplicates();
     }
 

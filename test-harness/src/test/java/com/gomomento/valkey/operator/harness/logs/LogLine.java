@@ -1,10 +1,5 @@
 package com.gomomento.valkey.operator.harness.logs;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.gomomento.valkey.operator.harness.scenario.OperatorLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +7,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** One line of the operator's standard output, read as a pipeline would read it, and held against the contract. */
 public final class LogLine {
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
     private static final Pattern TIMESTAMP = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{6}Z");
     private static final Pattern TARGET = Pattern.compile("[^.\\s]+");
@@ -40,7 +38,7 @@ public final class LogLine {
         try {
             JsonNode json = JSON.readTree(text);
             return json.isObject() ? Optional.of(new LogLine(text, json)) : Optional.empty();
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return Optional.empty();
         }
     }
@@ -63,12 +61,12 @@ public final class LogLine {
 
     /** The message. */
     public String message() {
-        return json.path("fields").path("message").asText();
+        return json.path("fields").path("message").asString();
     }
 
     /** {@code NAME.NAMESPACE} of the cluster whose reconcile this belongs to; empty outside. */
     public Optional<String> cluster() {
-        return Optional.of(OBJECT.matcher(json.path("span").path("object.ref").asText()))
+        return Optional.of(OBJECT.matcher(json.path("span").path("object.ref").asString()))
                 .filter(matcher -> matcher.matches())
                 .map(matcher -> matcher.group(1) + "." + matcher.group(2));
     }
@@ -80,12 +78,12 @@ public final class LogLine {
 
     /** The level. */
     public String level() {
-        return json.path("level").asText();
+        return json.path("level").asString();
     }
 
     /** Microseconds are kept. */
     public java.time.Instant at() {
-        return java.time.Instant.parse(json.path("timestamp").asText());
+        return java.time.Instant.parse(json.path("timestamp").asString());
     }
 
     @Override
@@ -101,13 +99,13 @@ public final class LogLine {
                 && !keys.equals(List.of("timestamp", "level", "fields", "target", "span", "spans"))) {
             problems.add("its keys are " + keys);
         }
-        if (!TIMESTAMP.matcher(json.path("timestamp").asText()).matches()) {
+        if (!TIMESTAMP.matcher(json.path("timestamp").asString()).matches()) {
             problems.add("its timestamp is no UTC time with six digits of a second");
         }
         if (!LEVELS.contains(level())) {
             problems.add("its level is " + level());
         }
-        if (!TARGET.matcher(json.path("target").asText()).matches()) {
+        if (!TARGET.matcher(json.path("target").asString()).matches()) {
             problems.add("its target is no path with '::'");
         }
         if (names(json.path("fields")).stream()
@@ -129,26 +127,24 @@ public final class LogLine {
         if (!spans.isArray() || spans.isEmpty() || !spans.get(spans.size() - 1).equals(span)) {
             problems.add("span is not the last of spans");
         }
-        if (!span.path("name").asText().equals(RECONCILE)) {
+        if (!span.path("name").asString().equals(RECONCILE)) {
             return problems;
         }
         if (!names(span).equals(List.of("object.reason", "object.ref", "name"))) {
             problems.add("the fields of its span are " + names(span));
         }
-        if (span.path("object.reason").asText().isBlank()) {
+        if (span.path("object.reason").asString().isBlank()) {
             problems.add("it does not say what woke the operator");
         }
         String inSpan = cluster().map(ref -> ref.substring(0, ref.indexOf('.'))).orElse("");
-        boolean ours = json.path("target").asText().startsWith("operator");
-        if (inSpan.isEmpty() || (ours && !inSpan.equals(field("cluster_name").asText()))) {
+        boolean ours = json.path("target").asString().startsWith("operator");
+        if (inSpan.isEmpty() || (ours && !inSpan.equals(field("cluster_name").asString()))) {
             problems.add("cluster_name and object.ref do not name the same cluster");
         }
         return problems;
     }
 
     private static List<String> names(JsonNode object) {
-        List<String> names = new ArrayList<>();
-        object.fieldNames().forEachRemaining(names::add);
-        return names;
+        return List.copyOf(object.propertyNames());
     }
 }

@@ -4,8 +4,6 @@ import static com.gomomento.valkey.operator.harness.mover.Mover.assertEnded;
 import static com.gomomento.valkey.operator.harness.mover.MoverCluster.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.harness.scenario.Authority;
@@ -27,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Snapshots of real servers, onto a volume. {@link BackupStoreIT} has what depends on the store. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -102,7 +102,7 @@ class BackupIT {
                         shard.rdbVersion() == 80 && shard.serverVersion().startsWith("9.1."));
         assertThat(manifest.takenAt())
                 .isAfter(before)
-                .isEqualTo(Instant.parse(report.path("takenAt").asText()));
+                .isEqualTo(Instant.parse(report.path("takenAt").asString()));
         assertThat(report.path("keys").asLong()).isEqualTo(503);
         assertThat(report.path("bytes").asLong()).isEqualTo(manifest.bytes());
         assertThat(MoverCluster.info(cluster.replicas().getFirst()).number("sync_full"))

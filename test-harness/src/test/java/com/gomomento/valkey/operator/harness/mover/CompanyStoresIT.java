@@ -3,8 +3,6 @@ package com.gomomento.valkey.operator.harness.mover;
 import static com.gomomento.valkey.operator.harness.mover.Mover.assertEnded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.harness.scenario.Authority;
 import com.gomomento.valkey.operator.harness.valkey.Release;
@@ -44,6 +42,8 @@ import software.amazon.awssdk.services.s3.model.ObjectLockRetentionMode;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 import software.amazon.awssdk.services.sts.model.Credentials;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Backups in stores as companies run them: locked, encrypted, behind a proxy, and with credentials that expire. The snapshot has two parts. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

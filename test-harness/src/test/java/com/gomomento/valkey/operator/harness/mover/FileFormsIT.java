@@ -4,8 +4,6 @@ import static com.gomomento.valkey.operator.harness.mover.Restores.assertEnds;
 import static com.gomomento.valkey.operator.harness.mover.Restores.ofFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.harness.valkey.Eventually;
 import com.gomomento.valkey.operator.harness.valkey.Release;
 import java.io.IOException;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Files work in the forms in which people have them, and a restore says so if a part seems to be missing. */
 class FileFormsIT {
@@ -87,7 +87,7 @@ class FileFormsIT {
         for (String item : List.of("export", "./export/", "export/*.rdb")) {
             JsonNode report = assertEnds(ofFiles(target, folder, item), "Completed");
             assertThat(report.path("keys").asInt()).isEqualTo(300);
-            assertThat(report.path("message").asText()).contains("stands for 0.rdb, 1.rdb, 2.rdb, and not for ");
+            assertThat(report.path("message").asString()).contains("stands for 0.rdb, 1.rdb, 2.rdb, and not for ");
         }
         gzip("export/2.rdb.GZ", Files.readAllBytes(folder.resolve("export/2.rdb")));
         assertEnds(ofFiles(target, folder, "export"), "Refused", "has 2.rdb and 2.rdb.GZ");

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.harness.mover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.harness.valkey.Eventually;
 import com.gomomento.valkey.operator.harness.valkey.Release;
 import com.gomomento.valkey.operator.harness.valkey.ValkeyServer;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An import that can't stay exact stops, says why, and leaves the source as it was. */
 class ImportFaultsIT {
@@ -86,7 +86,7 @@ class ImportFaultsIT {
         Mover second = ground.follow(ground.task(source, ImportGround.TO_FOLLOW + " +command", target));
         Stream.of("SET gone 1", "flushdb-s3cret", "SET kept 1").forEach(source::call);
         ground.askForCutOver();
-        second.await("the advice", report -> report.path("message").asText().contains("stop all writes"));
+        second.await("the advice", report -> report.path("message").asString().contains("stop all writes"));
         source.call("SET late 1");
 
         ground.cutOver(second, "keep its writes stopped");
@@ -229,6 +229,6 @@ class ImportFaultsIT {
         source.call("SET after 1");
         target.primaries().getFirst().thaw();
 
-        mover.await("the reason", report -> report.path("message").asText().contains("did not take the last writes"));
+        mover.await("the reason", report -> report.path("message").asString().contains("did not take the last writes"));
     }
 }

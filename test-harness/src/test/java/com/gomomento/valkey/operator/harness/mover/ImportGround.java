@@ -2,8 +2,6 @@ package com.gomomento.valkey.operator.harness.mover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.harness.valkey.Eventually;
 import com.gomomento.valkey.operator.harness.valkey.Release;
@@ -21,6 +19,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The servers and movers of one test of the import. */
 final class ImportGround implements AutoCloseable {
@@ -131,7 +131,7 @@ final class ImportGround implements AutoCloseable {
     /** Starts a mover, and waits for its phase Following. */
     Mover follow(ObjectNode task) {
         Mover mover = start(task);
-        mover.await("Following", report -> report.path("phase").asText().equals("Following"));
+        mover.await("Following", report -> report.path("phase").asString().equals("Following"));
         return mover;
     }
 

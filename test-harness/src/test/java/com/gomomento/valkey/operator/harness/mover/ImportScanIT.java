@@ -2,8 +2,6 @@ package com.gomomento.valkey.operator.harness.mover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.harness.valkey.Release;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
@@ -13,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An import from a source that forbids replication, as managed services do. */
 class ImportScanIT {
@@ -40,7 +40,7 @@ class ImportScanIT {
         try (ImportWorkload workload = new ImportWorkload(source, 41, true)) {
             workload.await(1000);
             Mover mover = ground.follow(task);
-            assertThat(mover.reports().getLast().path("message").asText())
+            assertThat(mover.reports().getLast().path("message").asString())
                     .contains("forbids replication", "does not follow");
             source.call("DEL gone");
             ground.cutOver(mover, "paused until");
@@ -125,7 +125,7 @@ class ImportScanIT {
         assertThat(Long.parseLong(source.info("memory", "used_memory_peak").getFirst()))
                 .isLessThan(used + (4 << 20));
         assertThat(report.path("keys").asInt()).isEqualTo(2000);
-        assertThat(report.path("message").asText().contains("give its user +@read"))
+        assertThat(report.path("message").asString().contains("give its user +@read"))
                 .isNotEqualTo(maySeeSizes);
     }
 
@@ -154,7 +154,7 @@ class ImportScanIT {
 
         mover.await(
                 "the warning",
-                report -> report.path("message").asText().matches(".*evicted \\d+ keys during a scan.*"));
+                report -> report.path("message").asString().matches(".*evicted \\d+ keys during a scan.*"));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static com.gomomento.valkey.operator.harness.mover.Restores.assertEnds;
 import static com.gomomento.valkey.operator.harness.mover.Restores.ofFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.harness.valkey.Eventually;
 import com.gomomento.valkey.operator.harness.valkey.Release;
 import com.gomomento.valkey.operator.harness.valkey.ValkeyServer;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A large value of each type arrives whole, although no command carries much of it. The servers refuse longer arguments than 4 MiB. */
 class LargeValuesIT {

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.harness.mover;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.harness.scenario.Authority;
 import com.gomomento.valkey.operator.harness.valkey.Eventually;
@@ -23,6 +22,7 @@ import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.model.Credentials;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A second real S3 server, on loopback. It has versions, Object Lock, encryption and sessions. Closing ends the process. */
 final class Minio implements AutoCloseable {

@@ -2,8 +2,6 @@ package com.gomomento.valkey.operator.harness.mover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
 import com.gomomento.valkey.operator.harness.valkey.Eventually;
 import com.gomomento.valkey.operator.mover.Main;
@@ -19,6 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The mover as a process, with the flags and the Java modules that it has in the image. Closing kills it. */
 public final class Mover implements AutoCloseable {
@@ -100,9 +101,9 @@ public final class Mover implements AutoCloseable {
 
     /** Checks a final report's state and the words in its message, and returns it. */
     public static JsonNode assertEnded(JsonNode report, String state, String... words) {
-        assertThat(report.path("state").asText()).as("%s", report).isEqualTo(state);
+        assertThat(report.path("state").asString()).as("%s", report).isEqualTo(state);
         for (String word : words) {
-            assertThat(report.path("message").asText()).contains(word);
+            assertThat(report.path("message").asString()).contains(word);
         }
         return report;
     }
@@ -136,8 +137,9 @@ public final class Mover implements AutoCloseable {
         assertThat(folder.resolve("result")).as(output()).exists();
         JsonNode report = parse(text("result"));
         assertThat(reports()).last().isEqualTo(report);
-        assertThat(process.exitValue()).isEqualTo(report.path("state").asText().equals("Completed") ? 0 : 1);
-        assertThat(report.path("message").asText()).as(output()).doesNotContain("has a bug");
+        assertThat(process.exitValue())
+                .isEqualTo(report.path("state").asString().equals("Completed") ? 0 : 1);
+        assertThat(report.path("message").asString()).as(output()).doesNotContain("has a bug");
         return report;
     }
 
@@ -198,7 +200,7 @@ public final class Mover implements AutoCloseable {
     private static JsonNode parse(String line) {
         try {
             return Fields.JSON.readTree(line);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new AssertionError("this is no report: " + line, e);
         }
     }

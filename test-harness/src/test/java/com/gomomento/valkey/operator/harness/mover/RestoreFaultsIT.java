@@ -8,8 +8,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.harness.valkey.Eventually;
 import com.gomomento.valkey.operator.harness.valkey.Release;
@@ -29,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Whatever breaks half way, the restore is not Completed, and the next one is. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -90,7 +90,7 @@ class RestoreFaultsIT {
             gate.awaitHeld(mover);
             JsonNode half =
                     mover.await("progress", report -> report.path("keys").asInt() > KEYS / 3);
-            assertThat(half.path("phase").asText()).isEqualTo("Copying");
+            assertThat(half.path("phase").asString()).isEqualTo("Copying");
             assertThat(half.path("bytes").asLong())
                     .isBetween(1L, half.path("totalBytes").asLong() - 1);
         }

@@ -10,8 +10,6 @@ import static com.gomomento.valkey.operator.harness.mover.Restores.ofBackup;
 import static com.gomomento.valkey.operator.harness.mover.Restores.ofFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.harness.scenario.Authority;
 import com.gomomento.valkey.operator.harness.valkey.CounterModule;
@@ -35,6 +33,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What arrives in real servers is what real servers had, and what can't arrive is refused before anything is written. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -69,7 +69,7 @@ class RestoreIT {
 
     private static void assertRefusedUnwritten(MoverCluster target, ObjectNode task, String... words) {
         List<String> before = changes(target);
-        assertThat(assertEnds(task, "Refused", words).path("phase").asText()).isEqualTo("Checking");
+        assertThat(assertEnds(task, "Refused", words).path("phase").asString()).isEqualTo("Checking");
         assertThat(changes(target)).isEqualTo(before);
     }
 
@@ -103,7 +103,7 @@ class RestoreIT {
                             report.path("bytes").asLong(),
                             report.path("totalBytes").asLong()))
                     .containsOnly(Files.size(SAMPLES.resolve(sample + ".rdb")));
-            assertThat(Instant.parse(report.path("takenAt").asText())).isAfter("2026-01-01T00:00:00Z");
+            assertThat(Instant.parse(report.path("takenAt").asString())).isAfter("2026-01-01T00:00:00Z");
             assertThat(target.primaries())
                     .extracting(server -> server.call("FCALL", "hello", "0"))
                     .containsOnly(sample.startsWith("redis-6") ? "-ERR Function not found" : "hello");

@@ -6,7 +6,6 @@ import static com.gomomento.valkey.operator.harness.mover.Restores.keys;
 import static com.gomomento.valkey.operator.harness.mover.Restores.ofFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.gomomento.valkey.operator.harness.valkey.Eventually;
 import com.gomomento.valkey.operator.harness.valkey.Release;
 import com.gomomento.valkey.operator.harness.valkey.ValkeyServer;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** What fits is not refused, and what does not fit is never Completed. A cache may lose 1 % of its keys. */
 class RestoreMemoryIT {
@@ -63,7 +63,7 @@ class RestoreMemoryIT {
         JsonNode report = assertEnds(ofFiles(target, store, "full.rdb"), "Completed");
         long evicted = report.path("keys").asLong() - keys(target.primaries());
         assertThat(evicted).isLessThanOrEqualTo(keys(target.primaries()) / 99);
-        assertThat(report.path("message").asText()).contains(evicted == 0 ? "" : "have evicted " + evicted + " key");
+        assertThat(report.path("message").asString()).contains(evicted == 0 ? "" : "have evicted " + evicted + " key");
     }
 
     /** A server in Cluster mode has a table for each slot, so the same keys take more memory. */
@@ -134,7 +134,7 @@ class RestoreMemoryIT {
             ok(server, "CONFIG", "SET", "maxmemory", Long.toString(used * percent / 100));
             String state = Restores.run(Restores.check(cluster, store, "lasting"))
                     .path("state")
-                    .asText();
+                    .asString();
             assertThat(state).isEqualTo(percent < 100 ? "Refused" : "Completed");
             if (state.equals("Completed")) {
                 assertEnds(Restores.ofBackup(cluster, store, "lasting").put("checked", true), "Completed");

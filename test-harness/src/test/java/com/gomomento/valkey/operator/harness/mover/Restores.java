@@ -2,8 +2,6 @@ package com.gomomento.valkey.operator.harness.mover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.harness.valkey.ValkeyServer;
 import com.gomomento.valkey.operator.mover.rdb.Crc64;
@@ -16,13 +14,14 @@ import com.gomomento.valkey.operator.mover.task.Task;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What the tests of restores share. */
 final class Restores {
@@ -79,11 +78,7 @@ final class Restores {
             assertThat(e.getMessage()).doesNotEndWith(".").doesNotContain(MoverCluster.PASSWORD);
             progress.message(String.valueOf(e.getMessage()));
         }
-        try {
-            return Fields.JSON.readTree(progress.finish(outcome));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Fields.JSON.readTree(progress.finish(outcome));
     }
 
     static JsonNode assertEnds(ObjectNode task, String state, String... words) {

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.harness.mover;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.harness.valkey.Eventually;
 import com.gomomento.valkey.operator.mover.task.Fields;
@@ -26,6 +25,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.S3Object;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A real S3 server with the bucket {@link #BUCKET}. Only its S3 ports listen on the given address, and all others on loopback.

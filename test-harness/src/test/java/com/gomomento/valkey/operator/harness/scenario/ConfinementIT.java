@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.harness.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Tries each rule of {@code deploy/confinement.yaml} with dry runs in the name of the operator's ServiceAccount. The groups main and tour
@@ -294,12 +294,12 @@ class ConfinementIT {
         /** Creates the object as the administrator, and returns its kind and name. */
         String store(ObjectNode object) {
             asAdministrator("create", "-f", file(object));
-            return object.path("kind").asText() + "/"
-                    + object.at("/metadata/name").asText();
+            return object.path("kind").asString() + "/"
+                    + object.at("/metadata/name").asString();
         }
 
         String create(String outcome, ObjectNode object) {
-            String namespace = object.at("/metadata/namespace").asText(scenario.namespace());
+            String namespace = object.at("/metadata/namespace").asString(scenario.namespace());
             String printed =
                     scenario.bench().confinement().tryAsOperator("-n", namespace, "create", "-f", file(object));
             judge(outcome, object.toString(), printed);

@@ -140,9 +140,9 @@ class FullDiskIT {
                                 .require())
                         .at("/status/conditions")
                         .valueStream()
-                        .filter(condition -> condition.path("type").asText().equals("VolumeAtRisk")
-                                && condition.path("reason").asText().equals(reason))
-                        .map(condition -> condition.path("message").asText())
+                        .filter(condition -> condition.path("type").asString().equals("VolumeAtRisk")
+                                && condition.path("reason").asString().equals(reason))
+                        .map(condition -> condition.path("message").asString())
                         .findFirst());
     }
 

@@ -37,7 +37,7 @@ class RecoveryFirstIT {
                 () -> shop.records().stream()
                         .filter(node -> Json.tree(node)
                                 .at("/spec/replaces")
-                                .asText()
+                                .asString()
                                 .equals(primary.getMetadata().getName()))
                         .map(node -> node.getMetadata().getName())
                         .filter(shop.podNames()::contains)

@@ -1,8 +1,5 @@
 package com.gomomento.valkey.operator.harness.scenario;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Plays a backup and a restore of one namespace, with Velero's order of kinds and the changes that it makes to each object. */
 record Velero(Kubectl kubectl, Path folder, List<ObjectNode> objects) {
@@ -29,7 +29,7 @@ record Velero(Kubectl kubectl, Path folder, List<ObjectNode> objects) {
         List<ObjectNode> objects = new ArrayList<>();
         for (JsonNode item : Serialization.unmarshal(list, JsonNode.class).path("items")) {
             if (!Set.of("default", "kube-root-ca.crt")
-                    .contains(item.at("/metadata/name").asText())) {
+                    .contains(item.at("/metadata/name").asString())) {
                 objects.add((ObjectNode) item);
             }
         }
@@ -72,13 +72,13 @@ record Velero(Kubectl kubectl, Path folder, List<ObjectNode> objects) {
         metadata.withObject("/labels")
                 .put("velero.io/backup-name", "nightly")
                 .put("velero.io/restore-name", "nightly-1");
-        switch (copy.path("kind").asText()) {
+        switch (copy.path("kind").asString()) {
             case "Pod" -> copy.withObject("/spec").remove(List.of("nodeName", "priority"));
             case "PersistentVolumeClaim" ->
                 metadata.withObject("/annotations")
                         .remove(List.of("pv.kubernetes.io/bind-completed", "pv.kubernetes.io/bound-by-controller"));
             case "Service" -> {
-                if (!copy.at("/spec/clusterIP").asText().equals("None")) {
+                if (!copy.at("/spec/clusterIP").asString().equals("None")) {
                     copy.withObject("/spec").remove(List.of("clusterIP", "clusterIPs"));
                 }
             }
@@ -92,7 +92,7 @@ record Velero(Kubectl kubectl, Path folder, List<ObjectNode> objects) {
             kubectl.run(
                     "patch",
                     "pv",
-                    object.at("/spec/volumeName").asText(),
+                    object.at("/spec/volumeName").asString(),
                     "--type=merge",
                     "-p",
                     new ObjectMapper().valueToTree(Map.of("spec", spec)).toString());

@@ -1,9 +1,5 @@
 package com.gomomento.valkey.operator.harness.week;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.harness.docs.Guide;
 import com.gomomento.valkey.operator.harness.scenario.Door;
 import com.gomomento.valkey.operator.harness.scenario.Scenario;
@@ -14,6 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The manifest of a production guide, with the names and sizes of {@link Specs} and with what the week has changed so far. */
 record GuideSpecs(Guide guide, Specs specs) {
@@ -34,11 +34,11 @@ record GuideSpecs(Guide guide, Specs specs) {
                         spec.path("shards").asInt(1),
                         spec.path("replicasPerShard").asInt(),
                         List.of())
-                .with(Feature.STANDALONE, spec.path("mode").asText().equals("Standalone"))
+                .with(Feature.STANDALONE, spec.path("mode").asString().equals("Standalone"))
                 .with(Feature.USERS, spec.has("acl"))
                 .with(Feature.TLS, spec.has("tls"))
                 .with(Feature.VOLUMES, spec.has("storage"))
-                .with(Feature.FSYNC_ALWAYS, spec.at("/storage/fsync").asText().equals("Always"))
+                .with(Feature.FSYNC_ALWAYS, spec.at("/storage/fsync").asString().equals("Always"))
                 .with(Feature.BACKUPS, spec.has("backup"))
                 .with(Feature.QUOTA, !manifest.all(QUOTA).isEmpty())
                 .with(Feature.POD_SECURITY, labels.has("pod-security.kubernetes.io/enforce"));
@@ -49,7 +49,7 @@ record GuideSpecs(Guide guide, Specs specs) {
         Path shipped = scenario.bench().cluster().repository().resolve(Guide.ROLES);
         scenario.bench().kubectl().run("apply", "-f", shipped.toString());
         for (JsonNode role : manifest().all("ValkeyRole")) {
-            scenario.make(ValkeyKind.ROLE, role.at("/metadata/name").asText(), map(role.path("spec")));
+            scenario.make(ValkeyKind.ROLE, role.at("/metadata/name").asString(), map(role.path("spec")));
         }
     }
 
@@ -64,12 +64,12 @@ record GuideSpecs(Guide guide, Specs specs) {
                         .serverSideApply();
             }
         }
-        scenario.secret(user().at("/passwordSecretRefs/0/name").asText(), Map.of("password", PASSWORD));
+        scenario.secret(user().at("/passwordSecretRefs/0/name").asString(), Map.of("password", PASSWORD));
     }
 
     /** Returns the login of the guide's own user. */
     Door application(Door tester) {
-        return tester.as(user().path("username").asText(), PASSWORD);
+        return tester.as(user().path("username").asString(), PASSWORD);
     }
 
     Map<String, Object> image() {

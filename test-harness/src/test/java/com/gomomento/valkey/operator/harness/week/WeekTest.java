@@ -2,8 +2,6 @@ package com.gomomento.valkey.operator.harness.week;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.gomomento.valkey.operator.harness.docs.Guide;
 import com.gomomento.valkey.operator.sim.check.Tier;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -16,6 +14,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What seeds draw. */
 class WeekTest {
@@ -64,10 +64,10 @@ class WeekTest {
 
         JsonNode cluster = new ObjectMapper().valueToTree(specs.cluster("all", Map.of("s3", "local")));
 
-        assertThat(cluster.findValuesAsText("username")).containsExactly("app", "tester", "reader0");
-        assertThat(cluster.at("/backup/store/s3").asText()).isEqualTo("local");
-        assertThat(cluster.at("/backup/onShardLoss").asText()).isEqualTo("Empty");
-        assertThat(cluster.at("/placement/zoneSpread").asText()).isEqualTo("required");
+        assertThat(cluster.findValuesAsString("username")).containsExactly("app", "tester", "reader0");
+        assertThat(cluster.at("/backup/store/s3").asString()).isEqualTo("local");
+        assertThat(cluster.at("/backup/onShardLoss").asString()).isEqualTo("Empty");
+        assertThat(cluster.at("/placement/zoneSpread").asString()).isEqualTo("required");
         assertThat(specs.config("base")).containsEntry("valkey", Map.of("maxmemory-policy", "noeviction"));
         assertThat(specs.quota(3).getSpec().getHard())
                 .containsEntry("requests.cpu", new Quantity("1200m"))

@@ -184,7 +184,7 @@ public record AclUsers(Connections connections, FanOut fanOut, Limits limits) im
                 rulings.put(permissions.get(i), new Ruling.Accepted(wording));
             }
         }
-        return rulings;
+        return Map.copyOf(rulings);
     }
 
     @Override

@@ -152,7 +152,7 @@ public final class LostWritesRule implements Rule.Repair {
         if (hasUnexplainedRefusals(member) && !awaitsLog(member, situation) && own.backlogHasBranch()) {
             all.add(new Divergence(own.branchOffset(), OptionalLong.empty()));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private static boolean mayHaveWrites(Divergence divergence) {

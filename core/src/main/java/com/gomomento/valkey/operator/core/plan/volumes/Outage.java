@@ -53,7 +53,7 @@ record Outage(
                 .filter(volume -> mayHaveData(volume, situation))
                 .collect(Collectors.groupingBy(Volume::shard, TreeMap::new, Collectors.toList()))
                 .forEach((id, volumes) -> ofShard(id, volumes, situation).ifPresent(outages::add));
-        return outages;
+        return List.copyOf(outages);
     }
 
     /** A shard with a live copy has an outage only of its displaced volumes. */

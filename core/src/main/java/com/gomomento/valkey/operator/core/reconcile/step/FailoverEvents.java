@@ -88,7 +88,7 @@ public final class FailoverEvents {
                                 + ", did not answer the operator for about " + seconds + " s"));
             }
         }
-        return events;
+        return List.copyOf(events);
     }
 
     /** Returns the server that has slots in the shard of {@code node}. */

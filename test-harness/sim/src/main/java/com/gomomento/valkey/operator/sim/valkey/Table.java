@@ -139,7 +139,7 @@ final class Table {
         List<OpenSlot> open = new ArrayList<>();
         migrating.forEach((slot, to) -> open.add(new OpenSlot(slot, true, to)));
         importing.forEach((slot, from) -> open.add(new OpenSlot(slot, false, from)));
-        return open;
+        return List.copyOf(open);
     }
 
     Optional<Peer> owner(int slot) {

@@ -18,6 +18,22 @@ final class CpuEffect {
     /** Steps with this share of their ideal gain are no longer in doubt. */
     private static final double HELPED = 0.5;
 
+    /** A CPU that has fallen to this share of what it was, and is within the target, shows that the load has left. */
+    private static final double CPU_LEFT = 0.9;
+
+    /** With more than one PUBLISH for this many commands on keys, PUBLISH is named as the cause of the load. */
+    private static final double COMMANDS_PER_PUBLISH = 10;
+
+    /** The load that no shard could divide is gone if PUBLISH or the CPU has fallen below this share. */
+    private static final double PUBLISHES_GONE = 0.5;
+
+    private static final double CPU_GONE = 0.6;
+
+    /** There is new load if the CPU has grown by this factor beyond what PUBLISH explains, or the commands by this factor. */
+    private static final double MORE_CPU = 1.15;
+
+    private static final double MORE_COMMANDS = 1.25;
+
     private CpuEffect() {}
 
     /** Compares the present load with the one before the steps that are in doubt. */
@@ -28,11 +44,11 @@ final class CpuEffect {
         Reading before = findings.before().get();
         double ideal = (double) now.shards() / before.shards();
         // If the load has left, what remains is the cost of an idle server, which says nothing about the step.
-        boolean left = now.cpuPercent() <= Math.min(target, 0.9 * before.cpuPercent());
+        boolean left = now.cpuPercent() <= Math.min(target, CPU_LEFT * before.cpuPercent());
         if (ideal <= 1 || left) {
             return findings.withBefore(Optional.empty());
         }
-        double gain = (growth(before, now) * before.cpuPercent() / now.cpuPercent() - 1) / (ideal - 1);
+        double gain = (efficiency(before, now) - 1) / (ideal - 1);
         if (gain >= HELPED) {
             return findings.withBefore(Optional.empty());
         }
@@ -52,7 +68,7 @@ final class CpuEffect {
     static Optional<String> objection(Findings findings) {
         return findings.after().map(after -> {
             Reading before = findings.before().orElseThrow();
-            String cause = after.publishesPerSecond() > after.commandsPerSecond() / 10 + 1
+            String cause = after.publishesPerSecond() > after.commandsPerSecond() / COMMANDS_PER_PUBLISH + 1
                     ? "every server handles each PUBLISH, so use SPUBLISH or raise resources.cpu"
                     : "commands on keys do not cause this load, so raise resources.cpu or the target";
             return "going from " + before.shards() + " to " + after.shards() + " shards brought nothing (CPU went from "
@@ -64,11 +80,16 @@ final class CpuEffect {
     private static boolean differs(Reading held, Reading now) {
         double publishes = (now.publishesPerSecond() + 1) / (held.publishesPerSecond() + 1);
         double cpu = now.cpuPercent() / held.cpuPercent();
-        boolean gone = publishes < 0.5 || cpu < 0.6;
-        boolean newLoad = cpu > 1.15 * Math.max(1, publishes);
+        boolean gone = publishes < PUBLISHES_GONE || cpu < CPU_GONE;
+        boolean newLoad = cpu > MORE_CPU * Math.max(1, publishes);
         // The CPU of a saturated server can't rise, so only its commands show new load.
-        boolean newCommands = now.cpuPercent() >= Metric.FULL && growth(held, now) >= 1.25;
+        boolean newCommands = now.cpuPercent() >= Metric.FULL && growth(held, now) >= MORE_COMMANDS;
         return gone || newLoad || newCommands;
+    }
+
+    /** Returns by which factor the commands for each percent of CPU have grown. */
+    private static double efficiency(Reading earlier, Reading later) {
+        return growth(earlier, later) * earlier.cpuPercent() / later.cpuPercent();
     }
 
     /** Returns by which factor the commands on keys have grown. A few of them beside many PUBLISH, or beside nothing, weigh little. */

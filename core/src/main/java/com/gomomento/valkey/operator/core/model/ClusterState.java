@@ -8,7 +8,7 @@ public enum ClusterState {
     ACTIVE("Active"),
     /** The cluster was active before. The operator is applying a change or repairing a member. */
     UPDATING("Updating"),
-    /** An input is invalid. Running servers are left as they are. */
+    /** An input is invalid. No change begins, but repairs go on with the last valid spec. */
     INVALID("Invalid"),
     /** The cluster never formed, and can't form with the current input. */
     FAILED("Failed");

@@ -4,9 +4,10 @@ import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.state.NodeLifecycles;
 import java.util.Optional;
 
-/** How far a member has come: joining, active or leaving. */
+/** Finds out for {@link NodeLifecycles} how far a member has come. */
 public final class MemberLifecycle {
 
     private MemberLifecycle() {}
@@ -23,16 +24,14 @@ public final class MemberLifecycle {
     }
 
     public static Lifecycle lifecycle(Member member, Situation situation) {
-        if (member.lost() || leaves(member, situation)) {
-            return Lifecycle.LEAVING;
-        }
-        if (member.record().status().lifecycle() == Lifecycle.ACTIVE || joined(member, situation)) {
-            return Lifecycle.ACTIVE;
-        }
-        return Lifecycle.JOINING;
+        return NodeLifecycles.next(
+                member.record().status().lifecycle(), leaves(member, situation), () -> joined(member, situation));
     }
 
     private static boolean leaves(Member member, Situation situation) {
+        if (member.lost()) {
+            return true;
+        }
         Shard shard = situation.shardOf(member);
         return !shard.wanted() || shard.replaced().stream().anyMatch(member::is);
     }

@@ -18,6 +18,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.MemoryRisk;
 import com.gomomento.valkey.operator.core.plan.situation.MemberLifecycle;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.state.ClusterStates;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -98,22 +99,13 @@ public final class NextStatus {
     }
 
     private static ClusterState state(Situation situation, Draft draft) {
-        if (draft.reasons().stream().anyMatch(reason -> reason.kind() == Reason.Kind.INPUT)) {
-            return ClusterState.INVALID;
-        }
-        if (creationFailure(situation, draft).isPresent()) {
-            return ClusterState.FAILED;
-        }
-        if (draft.reasons().isEmpty() && situation.formed() && situation.complete()) {
-            return ClusterState.ACTIVE;
-        }
-        boolean neverActive = draft.fill().isBootstrapping()
-                || situation
-                        .cluster()
-                        .published()
-                        .filter(told -> told.state() == ClusterState.CREATING)
-                        .isPresent();
-        return situation.hasBeenActive() && !neverActive ? ClusterState.UPDATING : ClusterState.CREATING;
+        boolean hasInvalidInput = draft.reasons().stream().anyMatch(reason -> reason.kind() == Reason.Kind.INPUT);
+        boolean cannotStart = creationFailure(situation, draft).isPresent();
+        boolean matchesSpec = draft.reasons().isEmpty() && situation.formed() && situation.complete();
+        boolean hasServed = situation.hasBeenActive() && !draft.fill().isBootstrapping();
+        return ClusterStates.next(
+                situation.cluster().published().map(ClusterStatus::state),
+                new ClusterStates.Facts(hasInvalidInput, cannotStart, matchesSpec, hasServed));
     }
 
     private static Optional<String> creationFailure(Situation situation, Draft draft) {

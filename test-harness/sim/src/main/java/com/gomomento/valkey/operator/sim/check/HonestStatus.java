@@ -137,26 +137,4 @@ public final class HonestStatus extends Invariant implements Goal.Witness {
     static boolean active(ClusterStatus status) {
         return status.state() == ClusterState.ACTIVE;
     }
-
-    /**
-     * Returns false.
-     *
-     * @deprecated The check no longer excuses a pod that has ended late.
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // It is kept only so that programs for earlier releases link.
-    public boolean holdsForRemnant(Roster.Instance process) {
-        return false;
-    }
-
-    /**
-     * True if the pod is Ready.
-     *
-     * @deprecated The check no longer excuses a pod that was Ready a moment ago.
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // It is kept only so that programs for earlier releases link.
-    public boolean holdsForReady(Stored pod) {
-        return pod.pod().state().ready();
-    }
 }

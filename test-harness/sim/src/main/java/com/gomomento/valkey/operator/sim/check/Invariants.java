@@ -51,7 +51,8 @@ public final class Invariants implements WriteListener {
                 new OnePrimary(truth),
                 new NewerData(truth),
                 new ClosedToStrangers(truth),
-                new AnnouncedPorts(truth));
+                new AnnouncedPorts(truth),
+                new KnownTransitions(truth));
         if (alone) {
             all.add(new NoWriteStorm(truth));
         }

@@ -17,6 +17,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -132,7 +133,7 @@ public final class BackupRuns {
         if (!isDue(backup)) {
             return false;
         }
-        Optional<String> obstacle = BackupStart.obstacle(backup, situation, busy);
+        Optional<WaitsUntil> obstacle = BackupStart.obstacle(backup, situation, busy);
         if (obstacle.isPresent()) {
             write(backup, pending(backup.status(), "the backup starts once " + obstacle.get()));
             return false;

@@ -1,11 +1,14 @@
 package com.gomomento.valkey.operator.core.plan.backup;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -16,45 +19,46 @@ final class BackupStart {
 
     private BackupStart() {}
 
-    /** Returns what a backup waits for, as a clause. {@code busy} says that this step changes the cluster. */
-    static Optional<String> obstacle(Backup backup, Situation situation, boolean busy) {
+    /** Returns what a backup waits for. {@code busy} says that this step changes the cluster. */
+    static Optional<WaitsUntil> obstacle(Backup backup, Situation situation, boolean busy) {
         return obstacle(situation, busy).or(() -> {
             MoverShards shards = MoverShards.of(SlotSet.ALL, situation).orElseThrow();
             return shards.sources().stream()
                     .flatMap(source -> lackOfMemory(source, backup, situation).stream())
                     .findFirst()
                     .or(() -> shards.withoutUser(situation)
-                            .map(member -> "pod " + member.name() + " has the mover's user"));
+                            .map(member -> new WaitsUntil("pod " + member.name() + " has the mover's user")));
         });
     }
 
     /** Returns what any backup would wait for, apart from what the operator prepares once the ValkeyBackup exists. */
-    static Optional<String> obstacle(Situation situation, boolean busy) {
+    static Optional<WaitsUntil> obstacle(Situation situation, boolean busy) {
         if (situation.spec().backup().isEmpty()) {
-            return Optional.of("the ValkeyCluster has spec.backup.store");
+            return waitsUntil("the ValkeyCluster has spec.backup.store");
         }
         if (Filling.of(situation).isPresent()) {
-            return Optional.of("the " + Filling.of(situation).get().user().purpose() + " is over");
+            return waitsUntil("the " + Filling.of(situation).get().user().purpose() + " is over");
         }
         Optional<MoverShards> shards = MoverShards.of(SlotSet.ALL, situation);
         if (shards.isEmpty() || !situation.hasBeenActive()) {
-            return Optional.of(BackupWords.served(situation));
+            return waitsUntil(BackupWords.served(situation));
         }
         if (busy || QuotaRoom.isNeeded(situation)) {
-            return Optional.of("the change of the cluster is over");
+            return waitsUntil("the change of the cluster is over");
         }
         return shards.get().sources().stream()
                 .filter(source -> isNeededForSync(source, situation))
                 .findFirst()
-                .map(source -> "the new pod of shard " + source.shard().index() + " is in sync");
+                .map(source ->
+                        new WaitsUntil("the new pod of shard " + source.shard().index() + " is in sync"));
     }
 
-    private static Optional<String> lackOfMemory(Member source, Backup backup, Situation situation) {
+    private static Optional<WaitsUntil> lackOfMemory(Member source, Backup backup, Situation situation) {
         boolean mayGrow = backup.createdAt().plus(WAIT_FOR_MEMORY).isAfter(situation.now());
         long needed =
                 mayGrow ? FullSyncMemory.neededForBackup(source, situation) : FullSyncMemory.needed(source, situation);
         return needed > FullSyncMemory.limit(source).orElse(Long.MAX_VALUE)
-                ? Optional.of("pod " + source.name() + " has the memory for a snapshot under the present load"
+                ? waitsUntil("pod " + source.name() + " has the memory for a snapshot under the present load"
                         + (mayGrow ? "" : "; raise resources.memory, or lower maxmemory"))
                 : Optional.empty();
     }

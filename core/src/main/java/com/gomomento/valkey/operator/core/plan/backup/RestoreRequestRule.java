@@ -140,7 +140,7 @@ public final class RestoreRequestRule implements Rule.Repair {
             return RestoreStart.replace(request, unfinished.get(), situation, draft);
         }
         return UndoBackup.obstacle(situation)
-                .map(obstacle -> waiting(request, obstacle))
+                .map(obstacle -> waiting(request, obstacle.condition()))
                 .orElseGet(() -> UndoBackup.begin(request, situation));
     }
 

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.util.Optional;
 
 /**
@@ -13,15 +14,15 @@ import java.util.Optional;
  */
 public record UndoBackup(RestoreRequest request, Situation situation) {
 
-    /** Returns what the backup would wait for, as a clause. Clients keep writing meanwhile. */
-    static Optional<String> obstacle(Situation situation) {
+    /** Returns what the backup would wait for. Clients keep writing meanwhile. */
+    static Optional<WaitsUntil> obstacle(Situation situation) {
         return BackupStart.obstacle(situation, false)
                 .or(() -> situation
                         .cluster()
                         .kubernetes()
                         .backups()
                         .current()
-                        .map(earlier -> "ValkeyBackup " + earlier.name() + " is over"));
+                        .map(earlier -> new WaitsUntil("ValkeyBackup " + earlier.name() + " is over")));
     }
 
     /** Returns the request with which clients lose the right to write. */

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.clients;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServiceName;
@@ -84,7 +86,7 @@ final class ClientObjectWrites {
         draft.because(
                 Reason.Kind.PROGRESS,
                 "opening the Service " + service.of(situation.metadata().key()) + " to the outside",
-                Optional.of("every pod asks for a password"));
+                waitsUntil("every pod asks for a password"));
         return false;
     }
 

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.clients;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.model.External;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.model.ServiceOptions;
@@ -11,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.util.List;
 import java.util.Optional;
 
@@ -80,7 +83,7 @@ public final class ExternalServiceRule implements Rule.Repair {
             External external, Optional<ClientObject.Service> present, Situation situation, Draft draft) {
         String wanted = external.announce() ? external.domain() : "";
         String now = present.map(ClientObject.Service::announced).orElse("");
-        Optional<String> obstacle =
+        Optional<WaitsUntil> obstacle =
                 wanted.isEmpty() || wanted.equals(now) ? Optional.empty() : obstacle(external, situation);
         obstacle.ifPresent(_ ->
                 draft.because(Reason.Kind.PROGRESS, "the pods tell clients their names below " + wanted, obstacle));
@@ -88,20 +91,20 @@ public final class ExternalServiceRule implements Rule.Repair {
     }
 
     /** Clients inside Kubernetes are told the new names, too. So these must work before any server announces them. */
-    private static Optional<String> obstacle(External external, Situation situation) {
+    private static Optional<WaitsUntil> obstacle(External external, Situation situation) {
         if (external.service().type() == ServiceOptions.Type.LOAD_BALANCER
                 && ClientObjectWrites.seen(situation).address(NAME).isEmpty()) {
-            return Optional.of("the load balancer of the Service "
+            return waitsUntil("the load balancer of the Service "
                     + NAME.of(situation.metadata().key()) + " has an address");
         }
         if (!situation.cluster().access().reasons().isEmpty()) {
-            return Optional.of("users and certificates are in force");
+            return waitsUntil("users and certificates are in force");
         }
         return situation.live().stream()
                 .filter(member ->
                         member.version().filter(version -> version.major() < 9).isPresent())
                 .findFirst()
-                .map(member -> "pod " + member.name() + " has been replaced by one with Valkey 9");
+                .map(member -> new WaitsUntil("pod " + member.name() + " has been replaced by one with Valkey 9"));
     }
 
     private static void close(Optional<ClientObject.Service> present, Situation situation, Draft draft) {
@@ -111,9 +114,9 @@ public final class ExternalServiceRule implements Rule.Repair {
         if (objects.isEmpty()) {
             return;
         }
-        Optional<String> obstacle = present.filter(
+        Optional<WaitsUntil> obstacle = present.filter(
                         service -> !service.announced().isEmpty() || !AnnounceRule.isWithdrawn(situation))
-                .map(_ -> "all pods tell clients their addresses inside Kubernetes again");
+                .map(_ -> new WaitsUntil("all pods tell clients their addresses inside Kubernetes again"));
         draft.because(
                 Reason.Kind.PROGRESS,
                 "removing the Service " + NAME.of(situation.metadata().key()),

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -55,21 +56,21 @@ public final class PrimaryRouteRule implements Rule.Repair {
             ClientObjectWrites.ensure(ServiceName.PRIMARY, slice, situation, draft);
             return;
         }
-        Optional<String> obstacle = obstacleToLeadAgain(primary, situation);
+        Optional<WaitsUntil> obstacle = obstacleToLeadAgain(primary, situation);
         draft.because(Reason.Kind.UNSERVED, "pod " + primary.name() + " becomes the primary again", obstacle);
         if (obstacle.isEmpty()) {
             draft.act(new ValkeyAction.BumpEpoch(primary.name(), primary.liveId()));
         }
     }
 
-    private static Optional<String> obstacleToLeadAgain(Member primary, Situation situation) {
+    private static Optional<WaitsUntil> obstacleToLeadAgain(Member primary, Situation situation) {
         if (ClientObjectWrites.isListed(primary, ServiceName.PRIMARY, situation)) {
             return Optional.empty();
         }
         return situation.members().values().stream()
                 .filter(situation.missing()::mayHoldUnseen)
                 .findFirst()
-                .map(member -> member.name() + ", which may have newer data, answers or is gone");
+                .map(member -> new WaitsUntil(member.name() + ", which may have newer data, answers or is gone"));
     }
 
     /** Removes an ended primary's address, which another pod may get. A pod unknown to this operator stays, because another operator may know it. */

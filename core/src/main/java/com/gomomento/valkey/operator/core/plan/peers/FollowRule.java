@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.peers;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -18,6 +20,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -70,9 +73,9 @@ public final class FollowRule implements Rule.Repair {
                         && !mayOwnSlots(member, situation)
                         && !member.follows().equals(Optional.of(lead.liveId()))
                         && Succession.copiedFrom(member, situation).isEmpty()) {
-                    Optional<String> obstacle = Filling.mayFollow(member, situation)
+                    Optional<WaitsUntil> obstacle = Filling.mayFollow(member, situation)
                             ? obstacle(member, lead, situation)
-                            : Optional.of("it is closed to clients");
+                            : waitsUntil("it is closed to clients");
                     draft.because(
                             Reason.Kind.PROGRESS,
                             "pod " + member.name() + " becomes a replica of " + lead.name(),
@@ -148,20 +151,20 @@ public final class FollowRule implements Rule.Repair {
                         && line.slots().intersects(situation.cluster().servedSlots()));
     }
 
-    /** Returns what has to come before the member can become a replica, as a clause. A command that names an unknown node would fail. */
-    private static Optional<String> obstacle(Member member, Member lead, Situation situation) {
+    /** Returns what has to come before the member can become a replica. A command that names an unknown node would fail. */
+    private static Optional<WaitsUntil> obstacle(Member member, Member lead, Situation situation) {
         if (!member.answer().orElseThrow().view().knows(lead.liveId()) || !knownToAll(lead.liveId(), situation)) {
-            return Optional.of("all pods know " + lead.name());
+            return waitsUntil("all pods know " + lead.name());
         }
         if (!knownToAll(member.liveId(), situation)) {
-            return Optional.of("all pods know " + member.name());
+            return waitsUntil("all pods know " + member.name());
         }
         if (lacksVoter(member, lead, situation)) {
-            return Optional.of(member.name() + " has heard from all primaries");
+            return waitsUntil(member.name() + " has heard from all primaries");
         }
         return ShardMemory.obstacle(member, lead, situation)
                 .or(() -> lead.ownsSlots() && FullSyncMemory.isLacking(lead, situation)
-                        ? Optional.of(lead.name() + " has the memory for a full sync")
+                        ? waitsUntil(lead.name() + " has the memory for a full sync")
                         : Optional.empty());
     }
 

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.pods;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.objects.ObjectRef;
 import com.gomomento.valkey.operator.core.objects.ObjectView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
@@ -11,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -84,14 +87,14 @@ public final class BudgetRule implements Rule.Repair {
     }
 
     /**
-     * Returns what a successor waits for, as a clause. If it came with a write of the budget that fails, Kubernetes would count the empty pod,
+     * Returns what a successor waits for. If it came with a write of the budget that fails, Kubernetes would count the empty pod,
      * and let a drain evict the only copy.
      */
-    static Optional<String> obstacleToSuccessor(Situation situation) {
+    static Optional<WaitsUntil> obstacleToSuccessor(Situation situation) {
         int minAvailable = situation.cluster().kubernetes().minAvailable().orElse(Integer.MAX_VALUE);
         return expectsSuccessor(situation)
                         && minAvailable <= situation.members().size()
-                ? Optional.of("the PodDisruptionBudget counts one more pod")
+                ? waitsUntil("the PodDisruptionBudget counts one more pod")
                 : Optional.empty();
     }
 

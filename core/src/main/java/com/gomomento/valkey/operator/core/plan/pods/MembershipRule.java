@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Removal;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -108,7 +109,7 @@ public final class MembershipRule implements Rule.Repair {
                 shard.seats().stream().filter(seat -> !seat.filled()).toList();
         // Only growth waits for a disk. A pod that replaces another one, or that slots need, comes all the same.
         if (missing > vacant.size() && situation.cluster().servedSlots().equals(SlotSet.ALL)) {
-            Optional<String> disk = FreeDiskSpace.obstacleToChangeMembers(_ -> true, situation);
+            Optional<WaitsUntil> disk = FreeDiskSpace.obstacleToChangeMembers(_ -> true, situation);
             if (disk.isPresent()) {
                 draft.because(Reason.Kind.BLOCKED, "shard " + shard.id().index() + " gets new pods", disk);
                 missing = vacant.size();

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.pods;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
@@ -19,6 +21,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import java.util.Comparator;
@@ -149,9 +152,9 @@ public final class RetireRule implements Rule.Repair {
         int replicas = shard.filledSeats().size() - 1;
         for (Seat seat : Removal.surplus(shard, situation)) {
             replicas--;
-            Optional<String> needed = obstacleToWriteWith(replicas, shard, situation);
+            Optional<WaitsUntil> needed = obstacleToWriteWith(replicas, shard, situation);
             for (Member victim : seat.standing()) {
-                Optional<String> obstacle = Removal.obstacle(victim, situation)
+                Optional<WaitsUntil> obstacle = Removal.obstacle(victim, situation)
                         .or(() -> needed)
                         .or(() -> FreeDiskSpace.obstacleToChangeMembers(other -> !other.is(victim), situation));
                 draft.because(Reason.Kind.PROGRESS, "removing the surplus replica " + victim.name(), obstacle);
@@ -163,14 +166,14 @@ public final class RetireRule implements Rule.Repair {
     }
 
     /** Returns what has to come before a shard takes writes with so many replicas. */
-    private static Optional<String> obstacleToWriteWith(int replicas, Shard shard, Situation situation) {
+    private static Optional<WaitsUntil> obstacleToWriteWith(int replicas, Shard shard, Situation situation) {
         long running = situation
                 .primaryOf(shard)
                 .flatMap(situation.inputs().directives()::written)
                 .map(noted -> WriteConditions.neededReplicas(noted.values()))
                 .orElse(0L);
         return replicas < Math.max(running, situation.spec().writeConditions().neededReplicas())
-                ? Optional.of("min-replicas-to-write is at most " + replicas)
+                ? waitsUntil("min-replicas-to-write is at most " + replicas)
                 : Optional.empty();
     }
 
@@ -183,7 +186,7 @@ public final class RetireRule implements Rule.Repair {
             }
             for (Member old : seat.replaced()) {
                 Member successor = successor(old, seat, situation);
-                Optional<String> obstacle =
+                Optional<WaitsUntil> obstacle =
                         obstacle(shard, old, successor, situation).or(() -> Removal.obstacle(old, situation));
                 draft.because(Reason.Kind.PROGRESS, "pod " + successor.name() + " replaces " + old.name(), obstacle);
                 if (obstacle.isEmpty()) {
@@ -259,19 +262,19 @@ public final class RetireRule implements Rule.Repair {
     }
 
     /** Returns what has to come before a successor and its shard can do without the member that it replaces. */
-    private static Optional<String> obstacle(Shard shard, Member old, Member successor, Situation situation) {
+    private static Optional<WaitsUntil> obstacle(Shard shard, Member old, Member successor, Situation situation) {
         Optional<Member> serving = situation.primaryOf(shard).filter(owner -> owner.serves() && !owner.is(old));
         if (serving.isEmpty()) {
-            return Optional.of("another pod of shard " + shard.id().index() + " is primary and serves clients");
+            return waitsUntil("another pod of shard " + shard.id().index() + " is primary and serves clients");
         }
         Member owner = serving.get();
         if (!ViewAgreement.acceptedByAll(successor, owner, situation)) {
-            return Optional.of(ViewAgreement.obstacle(successor, owner));
+            return waitsUntil(ViewAgreement.obstacle(successor, owner));
         }
         if (!old.live()) {
             return Optional.empty();
         }
-        Optional<String> module = ModuleFit.obstacle(successor, owner, situation);
+        Optional<WaitsUntil> module = ModuleFit.obstacle(successor, owner, situation);
         if (module.isPresent() && !lackTheSameModules(old, successor, owner, situation)) {
             return module;
         }
@@ -290,18 +293,18 @@ public final class RetireRule implements Rule.Repair {
      *
      * <p>These replicas hold no copy. So the old member stays if it has the only copy besides the primary's.
      */
-    private static Optional<String> missingCopy(Shard shard, Member old, Member owner, Situation situation) {
+    private static Optional<WaitsUntil> missingCopy(Shard shard, Member old, Member owner, Situation situation) {
         if (hasOnlyCopy(shard, old, owner, situation)) {
-            return Optional.of("another replica of " + owner.name() + " is in sync");
+            return waitsUntil("another replica of " + owner.name() + " is in sync");
         }
         if (Removal.missingSeats(shard, situation) > 0) {
-            return Optional.of("shard " + shard.id().index() + " has all its pods");
+            return waitsUntil("shard " + shard.id().index() + " has all its pods");
         }
         return keepers(shard, situation).stream()
                 .filter(member -> !staysOutOfSync(member, owner, situation)
                         && !ViewAgreement.acceptedByAll(member, owner, situation))
                 .findFirst()
-                .map(member -> ViewAgreement.obstacle(member, owner));
+                .map(member -> new WaitsUntil(ViewAgreement.obstacle(member, owner)));
     }
 
     /** True if a replaced member can copy the primary, and none of the replicas that stay can. */
@@ -331,7 +334,7 @@ public final class RetireRule implements Rule.Repair {
         if (standing.isEmpty()) {
             return;
         }
-        Optional<String> obstacle = obstacle(shard, situation);
+        Optional<WaitsUntil> obstacle = obstacle(shard, situation);
         draft.because(
                 Reason.Kind.PROGRESS,
                 "removing shard " + shard.id().index() + " and its " + Count.of(standing.size(), "pod"),
@@ -345,22 +348,22 @@ public final class RetireRule implements Rule.Repair {
     }
 
     /** Returns why members of a shard that leaves may still hold data which nobody else has. */
-    private static Optional<String> obstacle(Shard shard, Situation situation) {
+    private static Optional<WaitsUntil> obstacle(Shard shard, Situation situation) {
         // Lost members count, too: the replica of a dead primary owns no slots but has all the data.
         if (shard.members().stream().anyMatch(member -> Removal.hasSlots(member, situation))) {
-            return Optional.of("its slots have moved");
+            return waitsUntil("its slots have moved");
         }
         if (!situation.complete()) {
-            return Optional.of("every slot has an owner");
+            return waitsUntil("every slot has an owner");
         }
         if (!situation.hasQuorum()) {
-            return Optional.of(situation.quorum());
+            return waitsUntil(situation.quorum());
         }
         Optional<Member> silent = shard.standing().stream()
                 .filter(member -> !member.live() && !Removal.isUnknownAndUnneeded(member, situation))
                 .findFirst();
         if (silent.isPresent()) {
-            return Optional.of(silent.get().name() + " answers");
+            return waitsUntil(silent.get().name() + " answers");
         }
         return situation.live().stream()
                 .filter(member -> !member.shard().equals(shard.id())
@@ -369,6 +372,6 @@ public final class RetireRule implements Rule.Repair {
                                         .anyMatch(one -> one.nodeId().equals(Optional.of(id))))
                                 .isPresent())
                 .findFirst()
-                .map(member -> member.name() + " of another shard no longer replicates from it");
+                .map(member -> new WaitsUntil(member.name() + " of another shard no longer replicates from it"));
     }
 }

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.pods;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -18,6 +20,7 @@ import com.gomomento.valkey.operator.core.plan.situation.MoverWaits;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -73,7 +76,7 @@ public final class RollRule implements Rule.Change {
             draft.waitUntil(replacing.get().replaced().getFirst().name() + " has been replaced");
             return;
         }
-        Optional<String> obstacle = obstacleUnlessUrgent(outdated, situation)
+        Optional<WaitsUntil> obstacle = obstacleUnlessUrgent(outdated, situation)
                 .or(() -> obstacle(situation, draft))
                 .or(() -> BudgetRule.obstacleToSuccessor(situation))
                 .or(() -> replaceNext(situation, draft));
@@ -82,8 +85,8 @@ public final class RollRule implements Rule.Change {
     }
 
     /** A drain has a deadline, so it waits for no mover, full disk or sidecar. Nor does the repair of a replica that is too old for its primary. */
-    private static Optional<String> obstacleUnlessUrgent(List<Member> outdated, Situation situation) {
-        Optional<String> obstacle = MoverWaits.obstacleToChange(situation)
+    private static Optional<WaitsUntil> obstacleUnlessUrgent(List<Member> outdated, Situation situation) {
+        Optional<WaitsUntil> obstacle = MoverWaits.obstacleToChange(situation)
                 .or(() -> FreeDiskSpace.obstacleToChangeMembers(_ -> true, situation))
                 .or(() -> BrokenSidecars.obstacleToRoll(outdated, situation));
         return obstacle.isPresent() && isUrgent(outdated, situation) ? Optional.empty() : obstacle;
@@ -114,30 +117,30 @@ public final class RollRule implements Rule.Change {
     }
 
     /** Returns what the whole cluster waits for before the next member is replaced. */
-    private static Optional<String> obstacle(Situation situation, Draft draft) {
-        Optional<String> obstacle = situation.obstacle().or(draft.volumes()::obstacleToNewPods);
+    private static Optional<WaitsUntil> obstacle(Situation situation, Draft draft) {
+        Optional<WaitsUntil> obstacle = situation.obstacle().or(draft.volumes()::obstacleToNewPods);
         if (obstacle.isPresent()) {
             return obstacle;
         }
         if (draft.movesSlots()) {
-            return Optional.of(Situation.NO_MOVES);
+            return waitsUntil(Situation.NO_MOVES);
         }
-        Optional<String> evicting = MemoryFit.evicting(situation);
+        Optional<WaitsUntil> evicting = MemoryFit.evicting(situation);
         if (evicting.isPresent()) {
             return evicting;
         }
         if (!situation.podsCanStart()) {
-            return Optional.of("the ConfigMap and the Secrets exist");
+            return waitsUntil("the ConfigMap and the Secrets exist");
         }
 
         return NewMembers.addressIsWatched(situation, draft)
-                ? Optional.of("no replica tries to reach a dead primary any more")
+                ? waitsUntil("no replica tries to reach a dead primary any more")
                 : Optional.empty();
     }
 
     /** Replaces a member of the first shard that is in order. Returns what the shards lack if none is. */
-    private static Optional<String> replaceNext(Situation situation, Draft draft) {
-        Optional<String> first = Optional.empty();
+    private static Optional<WaitsUntil> replaceNext(Situation situation, Draft draft) {
+        Optional<WaitsUntil> first = Optional.empty();
         // A drain has a deadline, and a rolling update has none.
         List<Shard> shards = situation.shards().values().stream()
                 .sorted(Comparator.comparing(
@@ -148,14 +151,14 @@ public final class RollRule implements Rule.Change {
             if (next.isEmpty()) {
                 continue;
             }
-            Optional<String> obstacle = FreeDiskSpace.obstacleToCopy(shard, situation)
+            Optional<WaitsUntil> obstacle = FreeDiskSpace.obstacleToCopy(shard, situation)
                     .or(() -> ViewAgreement.obstacle(shard, next, situation));
             if (obstacle.isEmpty() && isNeitherDrainedNorDamaged(shard, situation)) {
                 obstacle = BackupSources.awaited(situation);
             }
             if (obstacle.isEmpty()) {
                 if (NewMembers.mustWait(shard, situation, draft)) {
-                    return Optional.of("the back-off after the last crash in shard "
+                    return waitsUntil("the back-off after the last crash in shard "
                             + shard.id().index() + " is over");
                 }
                 replace(shard, next.get(), situation, draft);

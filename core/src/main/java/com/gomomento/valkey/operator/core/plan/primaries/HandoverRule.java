@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -74,7 +75,7 @@ public final class HandoverRule implements Rule.Change {
     private static void handOver(Shard shard, Member owner, Member keeper, Situation situation, Draft draft) {
         Optional<Member> heir = heir(shard, owner, keeper, situation);
         Member next = heir.orElse(keeper);
-        Optional<String> obstacle =
+        Optional<WaitsUntil> obstacle =
                 obstacle(owner, keeper, heir, situation).or(() -> obstacleOfHeir(shard, owner, next, situation));
         draft.because(
                 Reason.Kind.PROGRESS,
@@ -87,11 +88,12 @@ public final class HandoverRule implements Rule.Change {
         }
     }
 
-    private static Optional<String> obstacle(Member owner, Member keeper, Optional<Member> heir, Situation situation) {
+    private static Optional<WaitsUntil> obstacle(
+            Member owner, Member keeper, Optional<Member> heir, Situation situation) {
         // A primary that may end at any moment does not wait for its own successor if another replica can take over.
         boolean urgent = (owner.outlivesPod() || leavesEarly(owner, situation)) && heir.isPresent();
         if (!urgent) {
-            Optional<String> lack = Succession.obstacle(keeper, owner, situation);
+            Optional<WaitsUntil> lack = Succession.obstacle(keeper, owner, situation);
             if (lack.isPresent()) {
                 return lack;
             }
@@ -99,13 +101,13 @@ public final class HandoverRule implements Rule.Change {
         return ViewAgreement.slotsObstacle(owner, situation).or(situation::obstacle);
     }
 
-    private static Optional<String> obstacleOfHeir(Shard shard, Member owner, Member heir, Situation situation) {
+    private static Optional<WaitsUntil> obstacleOfHeir(Shard shard, Member owner, Member heir, Situation situation) {
         return Succession.linkObstacle(heir, situation)
                 .or(() -> Succession.evictionObstacle(heir, owner, situation))
                 .or(() -> situation.shards().values().stream()
                         .filter(other -> !other.equals(shard) && stirs(other, situation))
                         .findFirst()
-                        .map(other -> "shard " + other.id().index() + " has settled on its primary"));
+                        .map(other -> new WaitsUntil("shard " + other.id().index() + " has settled on its primary")));
     }
 
     /**

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.primaries;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
@@ -11,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,8 +47,8 @@ public final class MisplacedPrimaryRule implements Rule.Repair {
             Optional<Member> heir = own.stream()
                     .filter(member -> Succession.takes(member, stray, situation))
                     .max(TakeoverRule.BY_DATA);
-            Optional<String> obstacle = heir.isEmpty()
-                    ? Optional.of("a replica of that shard is in sync")
+            Optional<WaitsUntil> obstacle = heir.isEmpty()
+                    ? waitsUntil("a replica of that shard is in sync")
                     : obstacle(stray, situation, draft);
             draft.because(
                     Reason.Kind.PROGRESS,
@@ -60,10 +63,10 @@ public final class MisplacedPrimaryRule implements Rule.Repair {
         }
     }
 
-    private static Optional<String> obstacle(Member stray, Situation situation, Draft draft) {
+    private static Optional<WaitsUntil> obstacle(Member stray, Situation situation, Draft draft) {
         return ViewAgreement.slotsObstacle(stray, situation)
                 .or(situation::obstacle)
-                .or(() -> draft.beginsMove() ? Optional.of(Situation.NO_MOVES) : Optional.empty());
+                .or(() -> draft.beginsMove() ? waitsUntil(Situation.NO_MOVES) : Optional.empty());
     }
 
     /** True if all members of a shard are replicas of other shards, so that none of them can get slots. */

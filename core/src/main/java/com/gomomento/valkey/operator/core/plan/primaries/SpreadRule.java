@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.situation.MoverWaits;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -47,7 +48,7 @@ public final class SpreadRule implements Rule.Change {
     }
 
     private static void handOver(Member owner, Member heir, String why, Situation situation, Draft draft) {
-        Optional<String> obstacle = Succession.obstacle(heir, owner, situation);
+        Optional<WaitsUntil> obstacle = Succession.obstacle(heir, owner, situation);
         draft.because(
                 Reason.Kind.PROGRESS,
                 why + "; pod " + heir.name() + " becomes the primary in place of " + owner.name(),

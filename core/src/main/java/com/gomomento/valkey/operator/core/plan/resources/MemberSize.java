@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.resources;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.PodView;
@@ -22,6 +24,7 @@ import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.ResizeTries;
 import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -125,7 +128,7 @@ record MemberSize(Member member, PodView pod, Sizing sizing, Situation situation
             draft.because(
                     Reason.Kind.PROGRESS,
                     "primary " + member.name() + " uses its new memory",
-                    smaller.map(replica -> replica.name() + " has it too"));
+                    smaller.map(replica -> new WaitsUntil(replica.name() + " has it too")));
         } else if (maxmemory != most
                 && !spec.server().directives().containsKey("maxmemory")
                 && !ShardMemory.follows(member, situation)) {
@@ -162,7 +165,7 @@ record MemberSize(Member member, PodView pod, Sizing sizing, Situation situation
     }
 
     /** Shows the kubelet's error at once. The kubelet tries again by itself, so the pod is not replaced yet. */
-    private void tellWait(String obstacle) {
+    private void tellWait(WaitsUntil obstacle) {
         String words = sizing.delay().map(Delay::message).orElse("");
         if (!words.isEmpty()) {
             draft.because(
@@ -176,16 +179,16 @@ record MemberSize(Member member, PodView pod, Sizing sizing, Situation situation
         }
     }
 
-    /** Asks for a size, unless something has to come first. Returns that as a clause. */
-    static Optional<String> resize(Member member, ResizePod resize, Draft draft) {
+    /** Asks for a size, unless something has to come first. Returns that. */
+    static Optional<WaitsUntil> resize(Member member, ResizePod resize, Draft draft) {
         Sizing sizing = member.pod().flatMap(PodView::sizing).orElseThrow();
         Limits limits = ServerConfig.limits(resize.cpu(), resize.memory());
         if (sizing.asked().equals(limits)) {
-            return Optional.of("the kubelet has resized " + member.name());
+            return waitsUntil("the kubelet has resized " + member.name());
         }
         if (limits.memoryBytes() < sizing.inForce().memoryBytes()
                 && !MemoryFit.fitsInto(member, limits.memoryBytes())) {
-            return Optional.of(member.name() + " holds less memory");
+            return waitsUntil(member.name() + " holds less memory");
         }
         draft.act(resize);
         return Optional.empty();

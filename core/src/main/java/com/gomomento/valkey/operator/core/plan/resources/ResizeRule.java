@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.resources;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.PodView;
@@ -152,7 +154,7 @@ public final class ResizeRule implements Rule.Repair {
             draft.because(
                     Reason.Kind.PROGRESS,
                     "a pod is resized",
-                    Optional.of("the backup that reads " + member.name() + " is over"));
+                    waitsUntil("the backup that reads " + member.name() + " is over"));
         } else if (changes) {
             size.change(InPlaceResize.wanted(pod, situation));
         } else if (!copied

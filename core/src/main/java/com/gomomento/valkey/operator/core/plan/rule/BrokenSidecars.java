@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.plan.server.PodInputs;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -123,7 +124,7 @@ public final class BrokenSidecars {
     }
 
     /** Returns what a rolling update waits for, if it would bring sidecars that keep exiting to further pods. */
-    public static Optional<String> obstacleToRoll(List<Member> outdated, Situation situation) {
+    public static Optional<WaitsUntil> obstacleToRoll(List<Member> outdated, Situation situation) {
         Optional<String> wanted = TemplateNote.sidecars(situation.spec().server());
         if (outdated.stream().allMatch(member -> sidecars(member).equals(wanted))) {
             return Optional.empty();
@@ -132,7 +133,7 @@ public final class BrokenSidecars {
                 .filter(name ->
                         outdated.stream().noneMatch(member -> member.name().equals(name)))
                 .findFirst()
-                .map(name -> "the sidecars of " + name + " have run for a minute");
+                .map(name -> new WaitsUntil("the sidecars of " + name + " have run for a minute"));
     }
 
     private static Optional<String> sidecars(Member member) {

@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import com.gomomento.valkey.operator.core.port.Journal;
 import java.time.Duration;
 import java.time.Instant;
@@ -262,7 +263,7 @@ public final class Draft {
     }
 
     /** Tells users about ordinary progress, and what it waits for. */
-    public void progress(Rank rank, String next, Optional<String> obstacle) {
+    public void progress(Rank rank, String next, Optional<WaitsUntil> obstacle) {
         progress.put(new Reason(Reason.Kind.PROGRESS, once(next, obstacle)), rank);
         because(Reason.Kind.PROGRESS, next, obstacle);
     }
@@ -281,18 +282,23 @@ public final class Draft {
      * @param next what happens, such as {@code removing pod a}
      * @param obstacle what has to come first, such as {@code pod b is in sync}; empty if nothing does
      */
-    public void because(Reason.Kind kind, String next, Optional<String> obstacle) {
+    public void because(Reason.Kind kind, String next, Optional<WaitsUntil> obstacle) {
         obstacle.ifPresent(this::waitUntil);
         because(kind, once(next, obstacle));
     }
 
-    private static String once(String next, Optional<String> obstacle) {
+    private static String once(String next, Optional<WaitsUntil> obstacle) {
         return next + obstacle.map(condition -> " once " + condition).orElse("");
     }
 
     /** Records for the explanation what the current rule waits for. Users are not told. */
     public void waitUntil(String condition) {
         attribution.waitsUntil(condition);
+    }
+
+    /** Like {@link #waitUntil(String)}, for an obstacle. */
+    public void waitUntil(WaitsUntil obstacle) {
+        waitUntil(obstacle.condition());
     }
 
     /** Returns what each rule said so far. */

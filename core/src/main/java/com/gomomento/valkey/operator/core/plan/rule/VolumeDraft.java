@@ -1,6 +1,9 @@
 package com.gomomento.valkey.operator.core.plan.rule;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import com.gomomento.valkey.operator.core.volume.UnusedVolume;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import java.util.ArrayList;
@@ -54,9 +57,9 @@ public final class VolumeDraft {
         roomKept = true;
     }
 
-    /** Returns what a new empty pod waits for, as a clause. */
-    public Optional<String> obstacleToNewPods() {
-        return roomKept ? Optional.of("the shards that start from volumes have found room") : Optional.empty();
+    /** Returns what a new empty pod waits for. */
+    public Optional<WaitsUntil> obstacleToNewPods() {
+        return roomKept ? waitsUntil("the shards that start from volumes have found room") : Optional.empty();
     }
 
     /** RebalanceRule notes that slots would move if both ends synced each write. AppendOnlyFileRule then sets that. */

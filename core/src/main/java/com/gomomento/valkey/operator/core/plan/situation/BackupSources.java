@@ -21,17 +21,17 @@ public final class BackupSources {
     private BackupSources() {}
 
     /**
-     * Returns the backup that a rolling update waits for, as a clause. It may have been asked for as the way back from that very update.
+     * Returns the backup that a rolling update waits for. It may have been asked for as the way back from that very update.
      * A backup without a store, or behind a restore, holds nothing up, because the update may be what the restore needs.
      */
-    public static Optional<String> awaited(Situation situation) {
+    public static Optional<WaitsUntil> awaited(Situation situation) {
         if (situation.spec().backup().isEmpty() || Filling.of(situation).isPresent()) {
             return Optional.empty();
         }
         return situation.cluster().kubernetes().backups().backups().stream()
                 .filter(backup -> backup.isUnfinished() && (!backup.scheduled() || isPunctual(backup, situation)))
                 .findFirst()
-                .map(backup -> "ValkeyBackup " + backup.name() + " is over" + whyItWaits(backup));
+                .map(backup -> new WaitsUntil("ValkeyBackup " + backup.name() + " is over" + whyItWaits(backup)));
     }
 
     private static boolean isPunctual(Backup backup, Situation situation) {

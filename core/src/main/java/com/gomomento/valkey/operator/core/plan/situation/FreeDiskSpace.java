@@ -20,20 +20,20 @@ public final class FreeDiskSpace {
 
     private FreeDiskSpace() {}
 
-    /** Returns what a live member waits for before it syncs each write and gets this many more bytes, as a clause. */
-    public static Optional<String> obstacle(Member member, long moreBytes, Situation situation) {
+    /** Returns what a live member waits for before it syncs each write and gets this many more bytes. */
+    public static Optional<WaitsUntil> obstacle(Member member, long moreBytes, Situation situation) {
         boolean lacksRoom = isFailing(member, situation) || rewriteMayNotFit(member, moreBytes, situation);
         return lacksRoom ? awaitedRoom(member, situation) : Optional.empty();
     }
 
-    /** Returns what a live replica waits for before it becomes the primary as planned, as a clause. It must not be worse off than the primary. */
-    public static Optional<String> obstacleToLead(Member heir, Member owner, Situation situation) {
+    /** Returns what a live replica waits for before it becomes the primary as planned. It must not be worse off than the primary. */
+    public static Optional<WaitsUntil> obstacleToLead(Member heir, Member owner, Situation situation) {
         boolean worseOff = isUnfitToLead(heir, situation) && !isUnfitToLead(owner, situation);
         return worseOff ? awaitedRoom(heir, situation) : Optional.empty();
     }
 
-    /** Returns what a new pod of a shard waits for, as a clause, if {@code spec.storage.size} was lowered below the size of the data. */
-    public static Optional<String> obstacleToCopy(Shard shard, Situation situation) {
+    /** Returns what a new pod of a shard waits for, if {@code spec.storage.size} was lowered below the size of the data. */
+    public static Optional<WaitsUntil> obstacleToCopy(Shard shard, Situation situation) {
         Optional<Storage> storage = situation.spec().storage();
         return shard.owner()
                 .flatMap(owner -> owner.appendOnlyFile()
@@ -43,16 +43,16 @@ public final class FreeDiskSpace {
                                 owner.answer().orElseThrow().memory().usedBytes()))
                         .flatMap(data -> storage.filter(
                                 wanted -> wanted.bytes() < capacity(owner, situation) && exceeds(data, wanted.bytes())))
-                        .map(wanted -> "a new volume has room for the data of shard "
+                        .map(wanted -> new WaitsUntil("a new volume has room for the data of shard "
                                 + shard.id().index() + ", for which " + wanted.size()
-                                + " is too small; raise spec.storage.size"));
+                                + " is too small; raise spec.storage.size")));
     }
 
     /**
-     * Returns what is missing until a member may join or leave, as a clause. The servers that stay then write their {@code nodes.conf}, and one that can't
+     * Returns what is missing until a member may join or leave. The servers that stay then write their {@code nodes.conf}, and one that can't
      * do so exits. Nothing waits once the user has asked for larger volumes, because only a rolling update may be able to bring them.
      */
-    public static Optional<String> obstacleToChangeMembers(Predicate<Member> stays, Situation situation) {
+    public static Optional<WaitsUntil> obstacleToChangeMembers(Predicate<Member> stays, Situation situation) {
         long wanted = situation.spec().storage().map(Storage::bytes).orElse(0L);
         return situation.live().stream()
                 .filter(member -> stays.test(member) && !situation.spec().isStandalone())
@@ -103,10 +103,10 @@ public final class FreeDiskSpace {
         return volume(member, situation).map(Volume::capacityBytes).orElse(0L);
     }
 
-    private static Optional<String> awaitedRoom(Member member, Situation situation) {
+    private static Optional<WaitsUntil> awaitedRoom(Member member, Situation situation) {
         return volume(member, situation)
-                .map(volume ->
-                        "volume " + volume.name() + " of pod " + member.name() + " has room; raise spec.storage.size");
+                .map(volume -> new WaitsUntil(
+                        "volume " + volume.name() + " of pod " + member.name() + " has room; raise spec.storage.size"));
     }
 
     private static Optional<Volume> volume(Member member, Situation situation) {

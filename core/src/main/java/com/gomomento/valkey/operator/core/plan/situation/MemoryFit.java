@@ -96,13 +96,13 @@ public final class MemoryFit {
     }
 
     /**
-     * Returns a primary that has yet to evict keys before its data fits into servers of the spec, as a clause. A replica copies all that
+     * Returns a primary that has yet to evict keys before its data fits into servers of the spec. A replica copies all that
      * its primary has, and the kernel would end it.
      */
-    public static Optional<String> evicting(Situation situation) {
+    public static Optional<WaitsUntil> evicting(Situation situation) {
         return outgrowing(situation)
                 .findFirst()
-                .map(member -> member.name() + " has evicted enough keys to fit into the new pods");
+                .map(member -> new WaitsUntil(member.name() + " has evicted enough keys to fit into the new pods"));
     }
 
     private static String policy(ClusterSpec spec) {

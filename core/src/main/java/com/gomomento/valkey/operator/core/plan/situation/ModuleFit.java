@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.directive.ModuleLine;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.LoadedModules;
@@ -77,10 +79,10 @@ public final class ModuleFit {
                 && mayLackCommands(member, owner, situation);
     }
 
-    /** Returns what a member lacks to take the place of its primary or of another replica, as a clause. */
-    public static Optional<String> obstacle(Member member, Member owner, Situation situation) {
+    /** Returns what a member lacks to take the place of its primary or of another replica. */
+    public static Optional<WaitsUntil> obstacle(Member member, Member owner, Situation situation) {
         if (hasSkipped(member, owner, situation)) {
-            return Optional.of(member.name() + " has all data of " + owner.name());
+            return waitsUntil(member.name() + " has all data of " + owner.name());
         }
         // Any whole copy is better than none.
         if (owner.outlivesPod()) {
@@ -88,11 +90,11 @@ public final class ModuleFit {
         }
         Optional<String> module = stillToLoad(member, owner, situation).or(() -> stillNeeded(member, owner, situation));
         if (module.isPresent()) {
-            return Optional.of(member.name() + " has the module " + module.get());
+            return waitsUntil(member.name() + " has the module " + module.get());
         }
         return !mayLackCommands(member, owner, situation) || isStrict(member)
                 ? Optional.empty()
-                : Optional.of(member.name() + " runs with " + ServerConfig.ON_FAILED_COMMAND + " " + STRICT);
+                : waitsUntil(member.name() + " runs with " + ServerConfig.ON_FAILED_COMMAND + " " + STRICT);
     }
 
     private static Optional<String> stillToLoad(Member member, Member owner, Situation situation) {

@@ -8,12 +8,13 @@ import java.util.Optional;
 public final class MoverWaits {
     private MoverWaits() {}
 
-    /** Returns what a change that is no repair waits for, as a clause. It would make the mover begin anew. */
-    public static Optional<String> obstacleToChange(Situation situation) {
+    /** Returns what a change that is no repair waits for. It would make the mover begin anew. */
+    public static Optional<WaitsUntil> obstacleToChange(Situation situation) {
         return Filling.of(situation)
                 .filter(Fill::needsMover)
-                .map(fill -> "the " + fill.user().purpose() + " is over")
-                .or(() -> BackupSources.running(situation).map(_ -> runningBackup(situation) + " is over"));
+                .map(fill -> new WaitsUntil("the " + fill.user().purpose() + " is over"))
+                .or(() -> BackupSources.running(situation)
+                        .map(_ -> new WaitsUntil(runningBackup(situation) + " is over")));
     }
 
     /** The mover of a ValkeyBackup that was deleted may still run. */
@@ -23,10 +24,10 @@ public final class MoverWaits {
     }
 
     /** Like {@link #obstacleToChange}, for moves of slots. These would also carry live slots into a closed shard, or lost ones out of it. */
-    public static Optional<String> obstacleToMove(Situation situation) {
+    public static Optional<WaitsUntil> obstacleToMove(Situation situation) {
         return Filling.of(situation)
                 .flatMap(Fill::lost)
-                .map(_ -> "the lost slots are served again")
+                .map(_ -> new WaitsUntil("the lost slots are served again"))
                 .or(() -> obstacleToChange(situation));
     }
 }

@@ -16,14 +16,15 @@ public final class OutsideClients {
 
     private OutsideClients() {}
 
-    /** Returns what a live member lacks to take clients over from another, as a clause. Empty if those do not reach the other either. */
-    public static Optional<String> obstacle(Member taker, Member giver, Situation situation) {
+    /** Returns what a live member lacks to take clients over from another. Empty if those do not reach the other either. */
+    public static Optional<WaitsUntil> obstacle(Member taker, Member giver, Situation situation) {
         ClientObjects seen = situation.cluster().kubernetes().clientObjects();
         return seen.service(ServiceName.EXTERNAL)
                 .filter(service -> !service.announced().isEmpty() && announcesItsPort(giver, service, seen))
                 .filter(service -> !announcesItsPort(taker, service, seen) || !isKnownByName(taker, service, giver))
-                .map(_ -> "clients outside of Kubernetes reach pod " + taker.name() + " through the Service "
-                        + ServiceName.EXTERNAL.of(situation.metadata().key()));
+                .map(_ -> new WaitsUntil(
+                        "clients outside of Kubernetes reach pod " + taker.name() + " through the Service "
+                                + ServiceName.EXTERNAL.of(situation.metadata().key())));
     }
 
     private static boolean announcesItsPort(Member member, ClientObject.Service service, ClientObjects seen) {

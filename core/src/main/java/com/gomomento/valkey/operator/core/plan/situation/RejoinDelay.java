@@ -41,12 +41,12 @@ public enum RejoinDelay {
         return millis.equals(directives.get(NodeTimeout.DIRECTIVE));
     }
 
-    /** Returns what a move of slots waits for, as a clause. It judges the size of each key by the time-outs of its ends. */
-    public static Optional<String> obstacle(Member source, Member target) {
+    /** Returns what a move of slots waits for. It judges the size of each key by the time-outs of its ends. */
+    public static Optional<WaitsUntil> obstacle(Member source, Member target) {
         return Stream.of(source, target)
                 .filter(SHORT::isOf)
                 .findFirst()
-                .map(end -> end.name() + " has its usual cluster-node-timeout again");
+                .map(end -> new WaitsUntil(end.name() + " has its usual cluster-node-timeout again"));
     }
 
     /** Returns the directives that give a server this delay. */

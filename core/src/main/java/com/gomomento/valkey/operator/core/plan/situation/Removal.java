@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -99,26 +101,26 @@ public final class Removal {
     }
 
     /**
-     * Returns what has to come before a member is unused, as a clause such as {@code b has no slots}. Empty if it is unused.
+     * Returns what has to come before a member is unused. Empty if it is unused.
      */
-    public static Optional<String> obstacle(Member member, Situation situation) {
+    public static Optional<WaitsUntil> obstacle(Member member, Situation situation) {
         if (member.ownsSlots()) {
-            return Optional.of(member.name() + " has no slots");
+            return waitsUntil(member.name() + " has no slots");
         }
         if (!member.live() && !isUnknownAndUnneeded(member, situation)) {
-            return Optional.of(member.name() + " answers");
+            return waitsUntil(member.name() + " answers");
         }
         if (Succession.takesOver(member, situation) || Succession.followsMissingOwner(member, situation)) {
-            return Optional.of("it is clear whether " + member.name() + " takes over");
+            return waitsUntil("it is clear whether " + member.name() + " takes over");
         }
         if (!situation.hasQuorum()) {
-            return Optional.of(situation.quorum());
+            return waitsUntil(situation.quorum());
         }
         if (hasSlots(member, situation)) {
-            return Optional.of("no other pod believes that " + member.name() + " has slots");
+            return waitsUntil("no other pod believes that " + member.name() + " has slots");
         }
         return member.nodeId().filter(situation.followed()::contains).isPresent()
-                ? Optional.of("no pod replicates from " + member.name())
+                ? waitsUntil("no pod replicates from " + member.name())
                 : Optional.empty();
     }
 

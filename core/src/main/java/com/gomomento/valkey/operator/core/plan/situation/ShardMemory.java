@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
@@ -138,15 +140,15 @@ public final class ShardMemory {
                 .isPresent();
     }
 
-    /** Returns what has to come before a member can hold all that its primary has or may get, as a clause. */
-    public static Optional<String> obstacle(Member member, Member lead, Situation situation) {
+    /** Returns what has to come before a member can hold all that its primary has or may get. */
+    public static Optional<WaitsUntil> obstacle(Member member, Member lead, Situation situation) {
         boolean waits = follows(lead, situation)
                 && (outgrows(lead, member, situation)
                         || limits(member, situation)
                                 .filter(limits -> present(lead) > limits.maxmemory())
                                 .isPresent());
         return waits
-                ? Optional.of("the data of " + lead.name() + " fits into the memory limit of " + member.name())
+                ? waitsUntil("the data of " + lead.name() + " fits into the memory limit of " + member.name())
                 : Optional.empty();
     }
 }

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.directive.Directive;
@@ -223,14 +225,14 @@ public record Situation(
     }
 
     /**
-     * Returns why no shard may change its primary and no member may be replaced now, as a clause. They wait for a quorum, and
+     * Returns why no shard may change its primary and no member may be replaced now. They wait for a quorum, and
      * until no slots move. Open slots that can't move before an upgrade don't hold that upgrade up.
      */
-    public Optional<String> obstacle() {
+    public Optional<WaitsUntil> obstacle() {
         if (!hasQuorum) {
-            return Optional.of(quorum());
+            return waitsUntil(quorum());
         }
-        return slotsMove() && !StalledMoves.awaitUpgrade(this) ? Optional.of(NO_MOVES) : Optional.empty();
+        return slotsMove() && !StalledMoves.awaitUpgrade(this) ? waitsUntil(NO_MOVES) : Optional.empty();
     }
 
     /** Returns what {@link #hasQuorum} means for this cluster, as a clause. */

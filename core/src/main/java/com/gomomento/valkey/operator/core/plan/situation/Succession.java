@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
@@ -23,15 +25,15 @@ public final class Succession {
         return !member.is(owner) && obstacle(member, owner, situation).isEmpty();
     }
 
-    /** Returns what another member lacks to succeed this primary now, as a clause such as {@code b is in sync}. */
-    public static Optional<String> obstacle(Member member, Member owner, Situation situation) {
+    /** Returns what another member lacks to succeed this primary now. */
+    public static Optional<WaitsUntil> obstacle(Member member, Member owner, Situation situation) {
         if (!ViewAgreement.acceptedByAll(member, owner, situation)) {
-            return Optional.of(ViewAgreement.obstacle(member, owner));
+            return waitsUntil(ViewAgreement.obstacle(member, owner));
         }
         if (!member.serves()) {
-            return Optional.of(member.name() + " serves clients");
+            return waitsUntil(member.name() + " serves clients");
         }
-        Optional<String> module = ModuleFit.obstacle(member, owner, situation);
+        Optional<WaitsUntil> module = ModuleFit.obstacle(member, owner, situation);
         if (module.isPresent()) {
             return module;
         }
@@ -39,19 +41,19 @@ public final class Succession {
         // the replica became the primary before that, it would acknowledge writes that a start from its volume could
         // not bring back. A primary that outlives its pod may end at any moment, so it can't wait for the file.
         if (member.hasVolume() && !member.isOnDisk() && !owner.outlivesPod()) {
-            return Optional.of(member.name() + " has written its append-only file");
+            return waitsUntil(member.name() + " has written its append-only file");
         }
-        Optional<String> unfit = owner.outlivesPod() ? Optional.empty() : unfitness(member, owner, situation);
+        Optional<WaitsUntil> unfit = owner.outlivesPod() ? Optional.empty() : unfitness(member, owner, situation);
         if (unfit.isPresent()) {
             return unfit;
         }
         return behind(member, owner) > ServerConfig.MAX_BEHIND_BYTES
-                ? Optional.of(member.name() + " has nearly all data of " + owner.name())
+                ? waitsUntil(member.name() + " has nearly all data of " + owner.name())
                 : Optional.empty();
     }
 
-    /** Returns why clients would be worse off with this live replica as their primary, as a clause. Waiting may never mend that. */
-    public static Optional<String> unfitness(Member member, Member owner, Situation situation) {
+    /** Returns why clients would be worse off with this live replica as their primary. Waiting may never mend that. */
+    public static Optional<WaitsUntil> unfitness(Member member, Member owner, Situation situation) {
         return FreeDiskSpace.obstacleToLead(member, owner, situation)
                 .or(() -> OutsideClients.obstacle(member, owner, situation));
     }
@@ -149,10 +151,10 @@ public final class Succession {
     }
 
     /**
-     * Returns what a replica lacks to collect its votes, as a clause. It asks for them once, and a request or a vote without a
+     * Returns what a replica lacks to collect its votes. It asks for them once, and a request or a vote without a
      * link is lost. The primary would then pause its writes for the whole time-out.
      */
-    public static Optional<String> linkObstacle(Member replica, Situation situation) {
+    public static Optional<WaitsUntil> linkObstacle(Member replica, Situation situation) {
         List<MemberBelief> voters = voters(replica);
         List<MemberBelief> handshakes = replica.answer().orElseThrow().view().all().stream()
                 .filter(MemberBelief::handshake)
@@ -165,20 +167,20 @@ public final class Succession {
                 .count();
         return 2 * linked > voters.size()
                 ? Optional.empty()
-                : Optional.of(replica.name()
+                : waitsUntil(replica.name()
                         + (situation.spec().isStandalone()
                                 ? " has a link to the primary"
                                 : " has a link to most primaries"));
     }
 
     /**
-     * Returns what a member lacks to get the only copy of data that another one holds, as a clause. A pod that has never been Ready
+     * Returns what a member lacks to get the only copy of data that another one holds. A pod that has never been Ready
      * may still be Pending, and Kubernetes evicts such a pod without asking the PodDisruptionBudget.
      */
-    public static Optional<String> evictionObstacle(Member receiver, Member holder, Situation situation) {
+    public static Optional<WaitsUntil> evictionObstacle(Member receiver, Member holder, Situation situation) {
         boolean onlyCopy = situation.spec().membersPerShard() == 1;
         return onlyCopy && holder.vouchedFor() && !holder.outlivesPod() && !receiver.vouchedFor()
-                ? Optional.of("pod " + receiver.name() + " is Ready")
+                ? waitsUntil("pod " + receiver.name() + " is Ready")
                 : Optional.empty();
     }
 

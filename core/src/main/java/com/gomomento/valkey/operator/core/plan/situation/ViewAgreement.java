@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
@@ -136,7 +138,7 @@ public final class ViewAgreement {
     }
 
     /**
-     * Returns what a shard lacks to be in order, as a clause such as {@code b is in sync}. Ignores problems that only a
+     * Returns what a shard lacks to be in order. Ignores problems that only a
      * replacement can mend:
      *
      * <ol>
@@ -147,22 +149,22 @@ public final class ViewAgreement {
      *
      * <p>The last two are ignored only if a member is to be replaced.
      */
-    public static Optional<String> obstacle(Shard shard, Optional<Member> leaving, Situation situation) {
+    public static Optional<WaitsUntil> obstacle(Shard shard, Optional<Member> leaving, Situation situation) {
         if (shard.lead().isEmpty()) {
-            return Optional.of("shard " + shard.id().index() + " has a primary");
+            return waitsUntil("shard " + shard.id().index() + " has a primary");
         }
         Member lead = shard.lead().get();
-        Optional<String> dispute = slotsObstacle(lead, situation);
+        Optional<WaitsUntil> dispute = slotsObstacle(lead, situation);
         if (dispute.isPresent()) {
             return dispute;
         }
         if (Removal.missingSeats(shard, situation) > 0) {
-            return Optional.of("shard " + shard.id().index() + " has all its pods");
+            return waitsUntil("shard " + shard.id().index() + " has all its pods");
         }
         return shard.filledSeats().stream()
                 .flatMap(seat -> notAccepted(seat, leaving, lead, situation).stream())
                 .findFirst()
-                .map(member -> obstacle(member, lead));
+                .map(member -> new WaitsUntil(obstacle(member, lead)));
     }
 
     /** True if only a rolling update can bring some replica of a shard in sync, because it can't read the data of its primary. */
@@ -172,11 +174,11 @@ public final class ViewAgreement {
                 .isPresent();
     }
 
-    /** Returns what is missing until {@link #slotsAgreed} holds, as a clause. Empty if it does. */
-    public static Optional<String> slotsObstacle(Member member, Situation situation) {
+    /** Returns what is missing until {@link #slotsAgreed} holds. Empty if it does. */
+    public static Optional<WaitsUntil> slotsObstacle(Member member, Situation situation) {
         return slotsAgreed(member, situation)
                 ? Optional.empty()
-                : Optional.of("all pods agree on the slots of " + member.name());
+                : waitsUntil("all pods agree on the slots of " + member.name());
     }
 
     /** Returns a member of this seat that the others do not accept in its place, if there is one. */

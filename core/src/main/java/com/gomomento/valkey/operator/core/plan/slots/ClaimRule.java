@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.slots;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.model.ConfigEpoch;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.PodView;
@@ -16,6 +18,7 @@ import com.gomomento.valkey.operator.core.plan.situation.MisplacedPrimaries;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import com.gomomento.valkey.operator.core.port.Journal;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,8 +75,8 @@ public final class ClaimRule implements Rule.Repair {
                             : free.size() + " slots have no owner; waiting to hear from "
                                     + awaited.get().name() + ", which may have them");
         }
-        Optional<String> obstacle =
-                awaited.map(member -> member.name() + " answers").or(() -> obstacle(situation));
+        Optional<WaitsUntil> obstacle = awaited.map(member -> new WaitsUntil(member.name() + " answers"))
+                .or(() -> obstacle(situation));
         if (obstacle.isPresent()) {
             if (situation.formed() && !situation.hasBeenActive() && awaited.isEmpty()) {
                 draft.because(Reason.Kind.PROGRESS, assigning(situation));
@@ -210,29 +213,29 @@ public final class ClaimRule implements Rule.Repair {
     }
 
     /**
-     * Returns whose answer is missing before slots that seem to be free are assigned, as a clause. Every shard must have
+     * Returns whose answer is missing before slots that seem to be free are assigned. Every shard must have
      * answered: a shard without a live member may have one that was just told to claim slots. Two kinds of shards are not waited
      * for: those whose pods Kubernetes can't start, and those whose lost owner still has slots in some view.
      */
-    private static Optional<String> obstacle(Situation situation) {
+    private static Optional<WaitsUntil> obstacle(Situation situation) {
         for (Member member : situation.members().values()) {
             if (!member.lost()) {
                 if (situation.inputs().disposable(member)) {
-                    return Optional.of(member.name() + ", which is out of date, has been replaced");
+                    return waitsUntil(member.name() + ", which is out of date, has been replaced");
                 }
                 if (starting(member, situation)) {
-                    return Optional.of(member.name() + " has started");
+                    return waitsUntil(member.name() + " has started");
                 }
                 // The lead is chosen from ValkeyNodes. If some of them are missing, another member would be chosen.
                 if (!member.recorded()) {
-                    return Optional.of(member.name() + " has its ValkeyNode back");
+                    return waitsUntil(member.name() + " has its ValkeyNode back");
                 }
             }
         }
         return situation.shards().values().stream()
                 .filter(shard -> shard.wanted() && !heard(shard, situation))
                 .findFirst()
-                .map(shard -> "the pods of shard " + shard.id().index() + " answer");
+                .map(shard -> new WaitsUntil("the pods of shard " + shard.id().index() + " answer"));
     }
 
     private static boolean heard(Shard shard, Situation situation) {

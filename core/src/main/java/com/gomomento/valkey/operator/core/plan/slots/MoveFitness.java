@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.slots;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -10,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.situation.OutsideClients;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.SlotHolder;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -35,20 +38,20 @@ final class MoveFitness {
         return source.syncsEachWrite() && target.syncsEachWrite();
     }
 
-    /** Returns why a power cut could lose the keys that move, as a clause. After a full sync, a file counts only once it has been rewritten. */
-    static Optional<String> fileObstacle(Member source, Member target) {
+    /** Returns why a power cut could lose the keys that move. After a full sync, a file counts only once it has been rewritten. */
+    static Optional<WaitsUntil> fileObstacle(Member source, Member target) {
         if (!bothSyncEachWrite(source, target)) {
-            return Optional.of("both ends sync each write to their volumes");
+            return waitsUntil("both ends sync each write to their volumes");
         }
         if (target.hasVolume() && !target.isOnDisk()) {
-            return Optional.of(target.name() + " has written its append-only file");
+            return waitsUntil(target.name() + " has written its append-only file");
         }
         return Optional.empty();
     }
 
     /** True if a disk lacks space; tells users so. During a move, all servers of both shards sync each write, and exit if a write fails. */
     static boolean lacksDisk(Shard from, Shard to, long arrivingBytes, Situation situation, Draft draft) {
-        Optional<String> obstacle = Stream.concat(
+        Optional<WaitsUntil> obstacle = Stream.concat(
                         from.live().stream().flatMap(member -> FreeDiskSpace.obstacle(member, 0, situation).stream()),
                         to.live().stream()
                                 .flatMap(member -> FreeDiskSpace.obstacle(member, arrivingBytes, situation).stream()))
@@ -65,9 +68,9 @@ final class MoveFitness {
         return obstacle.isPresent();
     }
 
-    /** Returns what the target lacks to be reached by the source's clients, as a clause. */
-    static Optional<String> portObstacle(Member source, Member target, Situation situation, Draft draft) {
-        Optional<String> obstacle = OutsideClients.obstacle(target, source, situation);
+    /** Returns what the target lacks to be reached by the source's clients. */
+    static Optional<WaitsUntil> portObstacle(Member source, Member target, Situation situation, Draft draft) {
+        Optional<WaitsUntil> obstacle = OutsideClients.obstacle(target, source, situation);
         if (obstacle.isPresent() && situation.isStuck()) {
             // Meanwhile, no server has to sync each write, and no drain has to wait.
             draft.resharding().waitForPods();

@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.plan.situation.MovedKeys;
 import com.gomomento.valkey.operator.core.plan.situation.RejoinDelay;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
 import java.util.Optional;
@@ -188,7 +189,7 @@ public final class OpenSlotsRule implements Rule.Repair {
                             + " has been replaced by a pod with a version that can read their keys");
             return;
         }
-        Optional<String> ofFiles = MoveFitness.fileObstacle(source, target);
+        Optional<WaitsUntil> ofFiles = MoveFitness.fileObstacle(source, target);
         if (ofFiles.isPresent()) {
             draft.waitUntil(ofFiles.get());
             return;
@@ -200,7 +201,7 @@ public final class OpenSlotsRule implements Rule.Repair {
                             + " serves clients");
             return;
         }
-        Optional<String> obstacle = RejoinDelay.obstacle(source, target);
+        Optional<WaitsUntil> obstacle = RejoinDelay.obstacle(source, target);
         if (obstacle.isPresent()) {
             draft.waitUntil(obstacle.get());
             return;

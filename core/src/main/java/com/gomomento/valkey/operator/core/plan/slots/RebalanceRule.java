@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.slots;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -25,6 +27,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.SlotHolder;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -94,7 +97,7 @@ public final class RebalanceRule implements Rule.Change {
         if (distribution.moves().isEmpty()) {
             draft.resharding().noteBegunByOthers();
         }
-        Optional<String> obstacle = obstacleToMove(forMover.isPresent(), situation)
+        Optional<WaitsUntil> obstacle = obstacleToMove(forMover.isPresent(), situation)
                 .or(() -> startAll(distribution, holders, situation, draft));
         boolean underWay = situation.slotsMove() || draft.beginsMove();
         String progress = "resharding to " + Count.of(situation.spec().shards(), "shard") + ", "
@@ -112,9 +115,9 @@ public final class RebalanceRule implements Rule.Change {
         draft.wakeWithin(!flowing && situation.isStuck() ? BLOCKED_POLL : POLL);
     }
 
-    private static Optional<String> obstacleToMove(boolean forMover, Situation situation) {
+    private static Optional<WaitsUntil> obstacleToMove(boolean forMover, Situation situation) {
         if (!situation.complete()) {
-            return Optional.of("every slot has an owner");
+            return waitsUntil("every slot has an owner");
         }
         return forMover ? Optional.empty() : MoverWaits.obstacleToMove(situation);
     }
@@ -137,7 +140,7 @@ public final class RebalanceRule implements Rule.Change {
     }
 
     /** Starts each move that can begin now. Returns what the first of the others waits for, unless users were told already. */
-    private static Optional<String> startAll(
+    private static Optional<WaitsUntil> startAll(
             SlotDistribution distribution, List<SlotHolder> holders, Situation situation, Draft draft) {
         Set<NodeId> busy = new TreeSet<>(situation.cluster().moving());
         long[] arrivingBytes = new long[holders.size()];
@@ -145,9 +148,9 @@ public final class RebalanceRule implements Rule.Change {
                 .moves()
                 .forEach(
                         move -> arrivingBytes[move.to()] += distribution.bytes(move.slots(), holders.get(move.from())));
-        Optional<String> first = Optional.empty();
+        Optional<WaitsUntil> first = Optional.empty();
         for (SlotMoves.Move move : distribution.moves()) {
-            Optional<String> obstacle =
+            Optional<WaitsUntil> obstacle =
                     start(move, holders, distribution, arrivingBytes[move.to()], situation, busy, draft);
             obstacle.ifPresent(draft::waitUntil);
             first = first.or(() -> obstacle);
@@ -164,7 +167,7 @@ public final class RebalanceRule implements Rule.Change {
     }
 
     /** Starts a move, or returns what it waits for; empty, too, if users were told that already. */
-    private static Optional<String> start(
+    private static Optional<WaitsUntil> start(
             SlotMoves.Move move,
             List<SlotHolder> holders,
             SlotDistribution distribution,
@@ -176,16 +179,16 @@ public final class RebalanceRule implements Rule.Change {
         SlotHolder to = holders.get(move.to());
         if (MoveFitness.awaitsFirstVolumes(from, situation)) {
             draft.resharding().waitForPods();
-            return Optional.of("every pod has a volume");
+            return waitsUntil("every pod has a volume");
         }
         if (cannotStart(to.shard())) {
             draft.resharding().waitForPods();
         }
         if (from.member().filter(Member::ownsSlots).isEmpty()) {
-            return Optional.of("shard " + from.shard().id().index() + " has a primary");
+            return waitsUntil("shard " + from.shard().id().index() + " has a primary");
         }
         if (to.member().isEmpty()) {
-            return Optional.of("shard " + to.shard().id().index() + " has a primary");
+            return waitsUntil("shard " + to.shard().id().index() + " has a primary");
         }
         Member source = from.member().get();
         Member target = to.member().get();
@@ -202,7 +205,7 @@ public final class RebalanceRule implements Rule.Change {
         if (failed || stopped || MoveFitness.lacksDisk(from.shard(), to.shard(), arrivingBytes, situation, draft)) {
             return Optional.empty();
         }
-        Optional<String> obstacle = obstacle(from, to, source, target, situation, busy)
+        Optional<WaitsUntil> obstacle = obstacle(from, to, source, target, situation, busy)
                 .or(() -> MoveFitness.portObstacle(source, target, situation, draft));
         if (obstacle.isPresent()) {
             return obstacle;
@@ -230,12 +233,12 @@ public final class RebalanceRule implements Rule.Change {
         if (method == Method.ATOMIC
                 && FullSyncMemory.isLackingToMove(distribution.bytes(atOnce, from), source, situation)) {
             draft.copiesFrom(source);
-            return Optional.of(source.name() + " has the memory for a full sync");
+            return waitsUntil(source.name() + " has the memory for a full sync");
         }
         if (!MoveFitness.bothSyncEachWrite(source, target)) {
             draft.volumes().moveWaitsForFsync();
         }
-        Optional<String> ofFiles = MoveFitness.fileObstacle(source, target);
+        Optional<WaitsUntil> ofFiles = MoveFitness.fileObstacle(source, target);
         if (ofFiles.isPresent()) {
             return ofFiles;
         }
@@ -263,19 +266,19 @@ public final class RebalanceRule implements Rule.Change {
         draft.act(move);
     }
 
-    /** Returns what has to come before slots can move between two primaries, as a clause such as {@code b serves clients}. */
-    private static Optional<String> obstacle(
+    /** Returns what has to come before slots can move between two primaries. */
+    private static Optional<WaitsUntil> obstacle(
             SlotHolder from, SlotHolder to, Member source, Member target, Situation situation, Set<NodeId> busy) {
         for (Member end : List.of(source, target)) {
             if (busy.contains(end.liveId())) {
-                return Optional.of("the previous migration on " + end.name() + " is over");
+                return waitsUntil("the previous migration on " + end.name() + " is over");
             }
             if (!end.serves()) {
-                return Optional.of(end.name() + " serves clients");
+                return waitsUntil(end.name() + " serves clients");
             }
         }
         if (!target.ownsSlots()) {
-            Optional<String> incomplete = ViewAgreement.obstacle(to.shard(), Optional.empty(), situation)
+            Optional<WaitsUntil> incomplete = ViewAgreement.obstacle(to.shard(), Optional.empty(), situation)
                     .or(() -> Succession.evictionObstacle(target, source, situation));
             if (incomplete.isPresent()) {
                 return incomplete;
@@ -283,23 +286,23 @@ public final class RebalanceRule implements Rule.Change {
         }
         // The target's kubelet will end it, and the moved slots would be lost. Its successor gets them instead.
         if (target.outlivesPod()) {
-            return Optional.of(target.name() + ", whose pod is gone, has been replaced");
+            return waitsUntil(target.name() + ", whose pod is gone, has been replaced");
         }
         if (MoveFitness.isTooOld(target, source)) {
-            return Optional.of(target.name() + " runs a version that can read the data of " + source.name());
+            return waitsUntil(target.name() + " runs a version that can read the data of " + source.name());
         }
         if (!Guards.knowsEpoch(target.answer().orElseThrow(), source.answer().orElseThrow())) {
-            return Optional.of(target.name() + " has heard of the latest change of slots");
+            return waitsUntil(target.name() + " has heard of the latest change of slots");
         }
         for (SlotHolder end : List.of(from, to)) {
             if (handsOver(end.shard(), from, situation)) {
-                return Optional.of("shard " + end.shard().id().index() + " has replaced its outdated pod");
+                return waitsUntil("shard " + end.shard().id().index() + " has replaced its outdated pod");
             }
         }
         return Stream.of(source, target)
                 .filter(end -> !ready(end, situation))
                 .findFirst()
-                .map(end -> "all pods agree on the slots of " + end.name())
+                .map(end -> new WaitsUntil("all pods agree on the slots of " + end.name()))
                 .or(() -> RejoinDelay.obstacle(source, target));
     }
 

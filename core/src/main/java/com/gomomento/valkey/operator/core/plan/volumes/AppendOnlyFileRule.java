@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
 import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Rewrites;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
@@ -60,7 +61,7 @@ public final class AppendOnlyFileRule implements Rule.Repair {
 
     /** With {@code appendfsync always}, a failed write ends the server instead of only stopping writes. So that setting needs free disk space. */
     private static Storage.Fsync fsync(Member member, boolean moves, Situation situation, Draft draft) {
-        Optional<String> lack = FreeDiskSpace.obstacle(member, 0, situation);
+        Optional<WaitsUntil> lack = FreeDiskSpace.obstacle(member, 0, situation);
         boolean begun = Filling.closes(member, situation)
                 || situation.shardOf(member).live().stream()
                         .anyMatch(mate -> situation.cluster().moving().contains(mate.liveId()));

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.ServiceName;
@@ -17,6 +19,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
@@ -104,10 +107,10 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
                 + offer("and evict them"));
     }
 
-    /** Reports what a load has lost. Returns what has to happen before the server joins, as a clause. */
-    Optional<String> finish(Member member, Reachable server, Outage outage) {
+    /** Reports what a load has lost. Returns what has to happen before the server joins. */
+    Optional<WaitsUntil> finish(Member member, Reachable server, Outage outage) {
         boolean waits = (skipped(server) > 0 || wouldEvict(member, server)) && !keepsOthers(server, outage);
-        return waits ? Optional.of("the other volumes of the shard are marked as skipped") : Optional.empty();
+        return waits ? waitsUntil("the other volumes of the shard are marked as skipped") : Optional.empty();
     }
 
     /** Returns the command that gives a server its usual directives, with which it takes writes. Empty if it has them. */

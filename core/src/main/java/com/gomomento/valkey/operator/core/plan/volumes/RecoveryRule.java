@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
@@ -11,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Volume;
@@ -179,30 +182,30 @@ public final class RecoveryRule implements Rule.Repair {
         Shard shard = situation.shard(outage.shard());
         StartSpec spec = new StartSpec(outage.best().orElseThrow().volume(), situation);
         LoadCheck load = new LoadCheck(spec.volume(), situation, draft);
-        Optional<String> obstacle = obstacleToStart(outage, start, shard, load, situation, draft);
+        Optional<WaitsUntil> obstacle = obstacleToStart(outage, start, shard, load, situation, draft);
         draft.because(
                 Reason.Kind.UNSERVED,
                 "starting shard " + shard.id().index() + " from volume " + start.volume() + spec.words(),
-                obstacle.map(clause -> clause + load.words()));
+                obstacle.map(wait -> new WaitsUntil(wait.condition() + load.words())));
         if (obstacle.isEmpty()) {
             draft.act(spec.member(newMember(shard, chosen, situation), start));
         }
     }
 
-    private static Optional<String> obstacleToStart(
+    private static Optional<WaitsUntil> obstacleToStart(
             Outage outage, Start start, Shard shard, LoadCheck load, Situation situation, Draft draft) {
         if (!situation.podsCanStart()) {
-            return Optional.of("the ConfigMap and the Secrets exist");
+            return waitsUntil("the ConfigMap and the Secrets exist");
         }
         Volume volume = outage.best().orElseThrow().volume();
         boolean isAcceptedJustNow = load.hasFailedAtACommand() && LoadCheck.isAccepted(volume, situation);
         if (!isAcceptedJustNow && NewMembers.mustWait(shard, situation, draft)) {
-            return Optional.of("the back-off after its last crash is over");
+            return waitsUntil("the back-off after its last crash is over");
         }
         if (NewMembers.addressIsWatched(situation, draft)) {
             // The new pod could get the address of a dead primary. A replica that still connects to that address would
             // take the new server for its primary, and replace its own data with a copy of that server's.
-            return Optional.of("no replica tries to reach a dead primary any more");
+            return waitsUntil("no replica tries to reach a dead primary any more");
         }
         if (StrayVolumes.lacksNote(outage, start)
                 || outage.own().stream()
@@ -212,7 +215,7 @@ public final class RecoveryRule implements Rule.Repair {
             // claims did not say the same by then, that primary's volume would rank as a replica's after another power
             // cut. In a shard with two primaries, the note of the second may still list slots of this start. Its volume
             // would then count as superseded, and its own slots would come back empty.
-            return Optional.of("the PersistentVolumeClaims say which was the last primary's");
+            return waitsUntil("the PersistentVolumeClaims say which was the last primary's");
         }
         return Optional.empty();
     }

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.model.ConfigEpoch;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
@@ -13,6 +15,7 @@ import com.gomomento.valkey.operator.core.plan.rule.SmallerSide;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Volume;
@@ -79,12 +82,14 @@ final class Rejoin {
             end(member, "another server has had its slots since", draft);
         } else if (volume.filter(its -> isIncomplete(member, answer, its, words, situation, draft))
                 .isEmpty()) {
-            Optional<String> obstacle = volume.flatMap(
+            Optional<WaitsUntil> obstacle = volume.flatMap(
                             its -> new LoadCheck(its, situation, draft).finish(member, answer, outage))
                     .or(() -> obstacle(member, outage, situation));
             Optional<ValkeyAction> directives = LoadCheck.usualDirectives(member, answer, situation);
             draft.because(
-                    Reason.Kind.UNSERVED, words, obstacle.or(() -> directives.map(_ -> "it has its usual directives")));
+                    Reason.Kind.UNSERVED,
+                    words,
+                    obstacle.or(() -> directives.map(_ -> new WaitsUntil("it has its usual directives"))));
             if (obstacle.isEmpty() && !SmallerSide.mustWait(situation, draft)) {
                 draft.act(directives.orElseGet(() -> join(member, answer, situation)));
             }
@@ -144,19 +149,19 @@ final class Rejoin {
                                 && other.epoch() >= start.position().epoch());
     }
 
-    private static Optional<String> obstacle(Member member, Outage outage, Situation situation) {
+    private static Optional<WaitsUntil> obstacle(Member member, Outage outage, Situation situation) {
         if (!Filling.mayFollow(member, situation)) {
-            return Optional.of("it is closed to clients" + accessTrouble(member, situation));
+            return waitsUntil("it is closed to clients" + accessTrouble(member, situation));
         }
         if (member.record().status().podUid().isEmpty()) {
-            return Optional.of("its ValkeyNode names its pod");
+            return waitsUntil("its ValkeyNode names its pod");
         }
         if (situation.spec().isStandalone() && situation.complete()) {
-            return Optional.of("the old primary is known to have stopped");
+            return waitsUntil("the old primary is known to have stopped");
         }
         return outage.awaitedMembers(situation)
                 .filter(other -> !other.is(member))
-                .map(other -> other.name() + " answers")
+                .map(other -> new WaitsUntil(other.name() + " answers"))
                 .findFirst();
     }
 

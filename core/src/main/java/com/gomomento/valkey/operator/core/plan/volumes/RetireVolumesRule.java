@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
+
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
@@ -12,6 +14,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.UnwrittenVolumes;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
+import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import com.gomomento.valkey.operator.core.volume.EarlierDoubt;
 import com.gomomento.valkey.operator.core.volume.Finding;
 import com.gomomento.valkey.operator.core.volume.Position;
@@ -151,7 +154,7 @@ public final class RetireVolumesRule implements Rule.Repair {
                     "the unused volume " + volume.name()
                             + " has a higher epoch than its shard's primary, and may have other data; delete that PersistentVolumeClaim when you no longer need it");
         }
-        Optional<String> obstacle = situation.formed() ? obstacle(volume, shard, situation) : Optional.empty();
+        Optional<WaitsUntil> obstacle = situation.formed() ? obstacle(volume, shard, situation) : Optional.empty();
         obstacle.ifPresent(draft::waitUntil);
         // These don't wait: a reader needs room, and the evidence for a receipt goes with the ValkeyNode.
         if (obstacle.isEmpty()
@@ -261,33 +264,33 @@ public final class RetireVolumesRule implements Rule.Repair {
                 && shard.standing().stream().noneMatch(situation::blocked);
     }
 
-    private static Optional<String> obstacle(Volume volume, Shard shard, Situation situation) {
+    private static Optional<WaitsUntil> obstacle(Volume volume, Shard shard, Situation situation) {
         List<Member> witnesses = witnesses(shard, situation);
         if (!situation.hasQuorum() || !witnesses.stream().allMatch(Member::serves)) {
-            return Optional.of(situation.quorum());
+            return waitsUntil(situation.quorum());
         }
         if (!situation.cluster().servedSlots().equals(SlotSet.ALL)) {
             // Those slots may yet come back empty.
-            return Optional.of("all slots are served");
+            return waitsUntil("all slots are served");
         }
         if (shard.owner().isEmpty()) {
             boolean drained =
                     !situation.slotsMove() && witnesses.stream().allMatch(owner -> isOnDisk(owner, volume, situation));
-            return drained ? Optional.empty() : Optional.of("other shards serve all slots");
+            return drained ? Optional.empty() : waitsUntil("other shards serve all slots");
         }
         Member owner = shard.owner().get();
         if (owner.outlivesPod() && situation.volumes().user(volume).isPresent()) {
             // The pods of the primary and of this volume's server are both deleted, and both servers may still run. If
             // the primary ends first, the other server takes over, and its volume gets the newest writes. If the claim
             // had been deleted, Kubernetes would remove that volume as soon as its pod is gone.
-            return Optional.of(owner.name() + " has a successor");
+            return waitsUntil(owner.name() + " has a successor");
         }
         if (!VolumeNotesRule.isOutranked(volume, situation) || !ViewAgreement.slotsAgreed(owner, situation)) {
-            return Optional.of(owner.name() + " is known to have newer data than volume " + volume.name());
+            return waitsUntil(owner.name() + " is known to have newer data than volume " + volume.name());
         }
         return isOnDisk(owner, volume, situation)
                 ? Optional.empty()
-                : Optional.of(owner.name() + " has written its append-only file");
+                : waitsUntil(owner.name() + " has written its append-only file");
     }
 
     /**

@@ -101,6 +101,18 @@ final class MemoryKubernetes implements KubernetesPort {
         return actions.stream().map(this::run).toList();
     }
 
+    /** There is no cache, so what {@link #observe} shows is always current. */
+    @Override
+    public boolean refresh(ClusterDeclaration cluster) {
+        return true;
+    }
+
+    /** Only one operator writes here, so no pod has changed since it was observed. */
+    @Override
+    public ActionResult markIfUnchanged(ClusterDeclaration owner, KubernetesAction.MarkPod mark, String version) {
+        return execute(owner, List.of(mark)).getFirst();
+    }
+
     @Override
     public ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus next) {
         boolean same = status.equals(Optional.of(next));

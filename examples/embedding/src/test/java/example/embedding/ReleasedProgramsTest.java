@@ -34,12 +34,25 @@ class ReleasedProgramsTest {
         run(Path.of("../.."), "git", "archive", "-o", folder + "/src.tar", RELEASE + ":examples/embedding", "src");
         run(folder, "tar", "-xf", "src.tar");
 
+        takeUpgradeStep();
         compile();
 
         assertThat(java(Tests.class.getName(), "example.embedding.FailoverTest", "example.embedding.SimulationTest"))
                 .contains("aKilledPrimaryIsReplacedAndNoWriteIsLost passed")
                 .contains("aClusterIsFormedAndADeadReplicaReplaced passed");
         assertThat(java("example.embedding.Logging")).contains("{\"message\":\"order stored\",\"items\":3}");
+    }
+
+    /** The changelog tells those who implement KubernetesPort to add these methods. */
+    private void takeUpgradeStep() throws IOException {
+        Path port = folder.resolve("src/main/java/example/embedding/MemoryKubernetes.java");
+        Files.writeString(port, Files.readString(port).replaceFirst("}\\s*$", """
+                public boolean refresh(ClusterDeclaration cluster) { return true; }
+                public ActionResult markIfUnchanged(ClusterDeclaration owner, KubernetesAction.MarkPod mark, String version) {
+                    return execute(owner, List.of(mark)).getFirst();
+                }
+                }
+                """));
     }
 
     private void compile() throws IOException {

@@ -139,6 +139,16 @@ class FleetTest {
         }
 
         @Override
+        public boolean refresh(ClusterDeclaration cluster) {
+            return true;
+        }
+
+        @Override
+        public ActionResult markIfUnchanged(ClusterDeclaration owner, KubernetesAction.MarkPod mark, String version) {
+            return execute(owner, List.of(mark)).getFirst();
+        }
+
+        @Override
         public ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
             throw new AssertionError("the cluster is gone, yet it gets the status " + status);
         }

@@ -46,11 +46,9 @@ public interface KubernetesPort {
 
     /**
      * Marks a pod only if it still has this resource version; otherwise the result is {@code AlreadyDone}, and {@link #observe} shows the
-     * pod as it is. An adapter that does not override this marks it in any case, which is enough for a single operator.
+     * pod as it is. Two operators rely on that, so that no pod gets slots while the other operator deletes it.
      */
-    default ActionResult markIfUnchanged(ClusterDeclaration owner, KubernetesAction.MarkPod mark, String version) {
-        return execute(owner, List.of(mark)).getFirst();
-    }
+    ActionResult markIfUnchanged(ClusterDeclaration owner, KubernetesAction.MarkPod mark, String version);
 
     /**
      * Writes objects by which clients find the cluster, in parallel where that is faster. It is asked only of an adapter whose views
@@ -65,13 +63,12 @@ public interface KubernetesPort {
 
     /**
      * Reads the cluster, everything that it refers to and its own Secrets from the API server, and also its volumes and backups, so that
-     * {@link #observe} shows them as they are. This is called before data is called lost, and before a mover starts.
+     * {@link #observe} shows them as they are. This is called before data is called lost, and before a mover starts. An adapter without a cache
+     * returns true.
      *
      * @return false if something could not be read
      */
-    default boolean refresh(ClusterDeclaration cluster) {
-        return true;
-    }
+    boolean refresh(ClusterDeclaration cluster);
 
     /**
      * Like {@link #refresh}, but it may leave out the volumes and backups. This is called before users or certificates are changed, because a

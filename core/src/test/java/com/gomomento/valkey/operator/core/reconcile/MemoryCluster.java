@@ -167,6 +167,11 @@ public final class MemoryCluster implements KubernetesPort, ValkeyPort {
     }
 
     @Override
+    public ActionResult markIfUnchanged(ClusterDeclaration owner, KubernetesAction.MarkPod mark, String version) {
+        return execute(owner, List.of(mark)).getFirst();
+    }
+
+    @Override
     public ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
         this.status = Optional.of(status);
         return new ActionResult.AlreadyDone();

@@ -389,6 +389,16 @@ class RestTest implements KubernetesPort, ValkeyPort {
     }
 
     @Override
+    public boolean refresh(ClusterDeclaration cluster) {
+        return true;
+    }
+
+    @Override
+    public ActionResult markIfUnchanged(ClusterDeclaration owner, KubernetesAction.MarkPod mark, String version) {
+        return execute(owner, List.of(mark)).getFirst();
+    }
+
+    @Override
     public ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
         scene.told = Optional.of(status);
         return new ActionResult.AlreadyDone();

@@ -137,6 +137,12 @@ public abstract class StepFixture {
             }
 
             @Override
+            public ActionResult markIfUnchanged(
+                    ClusterDeclaration owner, KubernetesAction.MarkPod mark, String version) {
+                return execute(owner, List.of(mark)).getFirst();
+            }
+
+            @Override
             public ActionResult publish(
                     ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
                 published.add(status);

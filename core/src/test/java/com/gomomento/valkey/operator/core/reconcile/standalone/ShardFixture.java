@@ -148,6 +148,16 @@ abstract class ShardFixture extends StandaloneFixture {
         }
 
         @Override
+        public boolean refresh(ClusterDeclaration cluster) {
+            return true;
+        }
+
+        @Override
+        public ActionResult markIfUnchanged(ClusterDeclaration owner, KubernetesAction.MarkPod mark, String version) {
+            return execute(owner, List.of(mark)).getFirst();
+        }
+
+        @Override
         public ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
             throw new AssertionError("only objects for clients are written");
         }

@@ -2,12 +2,15 @@ package com.gomomento.valkey.operator.logging;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.EncoderBase;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Locale;
+import java.util.function.Consumer;
 import org.slf4j.event.KeyValuePair;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Writes an event as one line of JSON in UTF-8. Its members are {@code timestamp}, {@code level}, {@code fields} and
@@ -20,14 +23,11 @@ import org.slf4j.event.KeyValuePair;
  */
 public final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
 
-    private static final int USUAL_CAPACITY = 1024;
-    private static final int KEPT_CAPACITY = 64 * 1024;
+    private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern(
+                    "uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     private final RustLogFilter filter;
-    private final Timestamps timestamps = new Timestamps();
-    private final Map<String, byte[]> targets = new ConcurrentHashMap<>();
-    /** The buffer that is kept for the next line. A thread that finds none creates its own. */
-    private final AtomicReference<Utf8Buffer> spare = new AtomicReference<>(new Utf8Buffer(USUAL_CAPACITY));
 
     /** Creates an encoder that shows every span. */
     public JsonLineEncoder() {
@@ -41,98 +41,76 @@ public final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
 
     @Override
     public byte[] headerBytes() {
-        return Utf8Buffer.EMPTY;
+        return new byte[0];
     }
 
     @Override
     public byte[] footerBytes() {
-        return Utf8Buffer.EMPTY;
+        return new byte[0];
     }
 
+    /** Returns the line. If the event can't be written, the line says so and is still valid JSON. */
     @Override
     public byte[] encode(ILoggingEvent event) {
-        Utf8Buffer buffer = borrow();
-        write(event, buffer);
-        byte[] line = buffer.toByteArray();
-        giveBack(buffer);
-        return line;
-    }
-
-    /** Returns an empty buffer for one line. Give it back with {@link #giveBack}. */
-    Utf8Buffer borrow() {
-        Utf8Buffer kept = spare.getAndSet(null);
-        return kept == null ? new Utf8Buffer(USUAL_CAPACITY) : kept;
-    }
-
-    void giveBack(Utf8Buffer buffer) {
-        if (buffer.capacity() <= KEPT_CAPACITY) {
-            buffer.truncate(0);
-            spare.set(buffer);
-        }
-    }
-
-    /** Writes the line. If the event can't be written, the line says so and is still valid JSON. */
-    void write(ILoggingEvent event, Utf8Buffer out) {
-        int start = out.size();
         try {
-            line(event, out);
+            return line(
+                    event,
+                    out -> fields(event, out),
+                    Spans.current().view(filter).json());
         } catch (RuntimeException | Error e) {
-            out.truncate(start);
-            head(event, out);
-            out.ascii("\"message\":\"log event could not be written\",\"error\":");
-            JsonText.string(out, e.getClass().getName());
-            out.ascii('}');
-            out.raw(target(event.getLoggerName()));
-            out.ascii("}\n");
+            Consumer<JsonGenerator> failure = out -> out.writeStringProperty(
+                            "message", "log event could not be written")
+                    .writeStringProperty(ThrowableText.ERROR, e.getClass().getName());
+            return line(event, failure, List.of());
         }
     }
 
-    private void line(ILoggingEvent event, Utf8Buffer out) {
-        head(event, out);
-        fields(event, out);
-        out.ascii('}');
-        out.raw(target(event.getLoggerName()));
-        out.raw(Spans.current().view(filter).json());
-        out.ascii("}\n");
+    private static byte[] line(ILoggingEvent event, Consumer<JsonGenerator> fields, List<String> spans) {
+        Instant instant = event.getInstant() == null ? Instant.ofEpochMilli(event.getTimeStamp()) : event.getInstant();
+        return utf8(JsonText.of(out -> {
+            out.writeStartObject();
+            out.writeStringProperty("timestamp", TIMESTAMP.format(instant));
+            out.writeStringProperty(
+                    "level", LogbackLevels.toSlf4j(event.getLevel()).name());
+            out.writeObjectPropertyStart("fields");
+            fields.accept(out);
+            out.writeEndObject();
+            out.writeStringProperty("target", RustLogFilter.targetOf(event.getLoggerName()));
+            if (!spans.isEmpty()) {
+                out.writeName("span").writeRawValue(spans.getLast());
+                out.writeArrayPropertyStart("spans");
+                spans.forEach(out::writeRawValue);
+                out.writeEndArray();
+            }
+            out.writeEndObject().writeRaw('\n');
+        }));
     }
 
-    private void head(ILoggingEvent event, Utf8Buffer out) {
-        out.ascii("{\"timestamp\":\"");
-        Instant instant = event.getInstant();
-        timestamps.write(out, instant == null ? Instant.ofEpochMilli(event.getTimeStamp()) : instant);
-        out.ascii("\",\"level\":\"");
-        out.ascii(LogbackLevels.toSlf4j(event.getLevel()).name());
-        out.ascii("\",\"fields\":{");
+    /** Half of a surrogate pair becomes the replacement character, where the JDK would write a question mark. */
+    private static byte[] utf8(String text) {
+        boolean hasSurrogates = text.chars().anyMatch(unit -> Character.isSurrogate((char) unit));
+        return (hasSurrogates ? text.replaceAll("\\p{Cs}", "\ufffd") : text).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static void fields(ILoggingEvent event, Utf8Buffer out) {
-        int start = out.size();
+    private static void fields(ILoggingEvent event, JsonGenerator out) {
         String message = message(event);
         if (message != null) {
-            out.ascii("\"message\":");
-            JsonText.string(out, message);
+            out.writeStringProperty("message", message);
         }
         List<KeyValuePair> pairs = event.getKeyValuePairs();
         int count = pairs == null ? 0 : pairs.size();
         for (int i = 0; i < count; i++) {
             KeyValuePair pair = pairs.get(i);
             if (isLastOfItsKey(pairs, i) && (message == null || !"message".equals(pair.key))) {
-                separate(out, start);
-                JsonText.string(out, String.valueOf(pair.key));
-                out.ascii(':');
-                JsonText.value(out, pair.value);
+                JsonText.value(out.writeName(String.valueOf(pair.key)), pair.value);
             }
         }
         if (event.getThrowableProxy() != null) {
             if (!hasKey(pairs, ThrowableText.ERROR)) {
-                separate(out, start);
-                out.ascii("\"error\":");
-                JsonText.string(out, ThrowableText.summary(event.getThrowableProxy()));
+                out.writeStringProperty(ThrowableText.ERROR, ThrowableText.summary(event.getThrowableProxy()));
             }
             if (!hasKey(pairs, ThrowableText.STACKTRACE)) {
-                separate(out, start);
-                out.ascii("\"stacktrace\":");
-                JsonText.string(out, ThrowableText.stackTrace(event.getThrowableProxy()));
+                out.writeStringProperty(ThrowableText.STACKTRACE, ThrowableText.stackTrace(event.getThrowableProxy()));
             }
         }
     }
@@ -141,12 +119,6 @@ public final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
         Object[] arguments = event.getArgumentArray();
         String message = event.getMessage();
         return message == null || arguments == null ? message : MessageText.fill(message, arguments);
-    }
-
-    private static void separate(Utf8Buffer out, int start) {
-        if (out.size() > start) {
-            out.ascii(',');
-        }
     }
 
     /**
@@ -165,17 +137,5 @@ public final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
 
     private static boolean hasKey(List<KeyValuePair> pairs, String key) {
         return pairs != null && pairs.stream().anyMatch(pair -> key.equals(pair.key));
-    }
-
-    private byte[] target(String loggerName) {
-        byte[] known = targets.get(loggerName);
-        return known != null ? known : targets.computeIfAbsent(loggerName, JsonLineEncoder::targetMember);
-    }
-
-    private static byte[] targetMember(String loggerName) {
-        Utf8Buffer out = new Utf8Buffer(64);
-        out.ascii(",\"target\":");
-        JsonText.string(out, RustLogFilter.targetOf(loggerName));
-        return out.toByteArray();
     }
 }

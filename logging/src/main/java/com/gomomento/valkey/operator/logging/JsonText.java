@@ -1,84 +1,48 @@
 package com.gomomento.valkey.operator.logging;
 
+import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
 import java.util.Arrays;
+import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 
-/** Writes JSON values like Rust's serde_json, with the same escaping and number format. */
+/** Makes Jackson write values as Rust's serde_json does, with the same escaping and number format. */
 final class JsonText {
 
-    private static final String HEX = "0123456789abcdef";
+    private static final JsonFactory FACTORY =
+            JsonFactory.builder().disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE).build();
     private static final BigInteger UNSIGNED_MAX = BigInteger.TWO.pow(64).subtract(BigInteger.ONE);
     private static final BigInteger SIGNED_MIN = BigInteger.valueOf(Long.MIN_VALUE);
 
     private JsonText() {}
 
-    /** Writes a quoted string. Only quotes, backslashes and characters below 0x20 are escaped. */
-    static void string(Utf8Buffer out, String text) {
-        out.ascii('"');
-        int length = text.length();
-        int i = out.plainPrefix(text, 0);
-        while (i < length) {
-            int c = text.codePointAt(i);
-            if (c < 0x20 || c == '"' || c == '\\') {
-                escape(out, c);
-            } else {
-                out.codePoint(c);
-            }
-            i = out.plainPrefix(text, i + Character.charCount(c));
+    /** Returns the JSON that {@code content} writes. */
+    static String of(Consumer<JsonGenerator> content) {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
+            content.accept(out);
         }
-        out.ascii('"');
-    }
-
-    private static void escape(Utf8Buffer out, int c) {
-        out.ascii('\\');
-        switch (c) {
-            case '"' -> out.ascii('"');
-            case '\\' -> out.ascii('\\');
-            case '\b' -> out.ascii('b');
-            case '\f' -> out.ascii('f');
-            case '\n' -> out.ascii('n');
-            case '\r' -> out.ascii('r');
-            case '\t' -> out.ascii('t');
-            default -> {
-                out.ascii("u00");
-                out.ascii(HEX.charAt(c >> 4));
-                out.ascii(HEX.charAt(c & 0xf));
-            }
-        }
-    }
-
-    static void number(Utf8Buffer out, long value) {
-        if (value < 0 || value > 999_999_999) {
-            out.ascii(Long.toString(value));
-            return;
-        }
-        int width = 1;
-        for (long bound = 10; value >= bound; bound *= 10) {
-            width++;
-        }
-        out.digits((int) value, width);
+        return text.toString();
     }
 
     /**
      * Writes the value of a key-value pair. Numbers, booleans and null keep their type; everything else becomes text.
      * If {@code toString} fails, the text names the value's class, so that the line is still written.
      */
-    static void value(Utf8Buffer out, Object value) {
+    static void value(JsonGenerator out, Object value) {
         switch (value) {
-            case null -> out.ascii("null");
-            case String text -> string(out, text);
-            case Boolean truth -> out.ascii(truth ? "true" : "false");
-            case Integer number -> number(out, number.longValue());
-            case Long number -> number(out, number);
-            case Double number -> number(out, number);
-            case Float number -> number(out, number.doubleValue());
-            case Short number -> number(out, number.longValue());
-            case Byte number -> number(out, number.longValue());
-            case BigInteger number when fits(number) -> out.ascii(number.toString());
-            case BigDecimal number -> out.ascii(number.toString());
-            default -> string(out, text(value));
+            case null -> out.writeNull();
+            case Boolean truth -> out.writeBoolean(truth);
+            case Integer _, Long _, Short _, Byte _ -> out.writeNumber(((Number) value).longValue());
+            case Double _, Float _ -> out.writeRawValue(number(((Number) value).doubleValue()));
+            case BigInteger number when fits(number) -> out.writeNumber(number);
+            case BigDecimal number -> out.writeNumber(number);
+            default -> out.writeString(text(value));
         }
     }
 
@@ -111,36 +75,27 @@ final class JsonText {
     }
 
     /**
-     * Writes the fewest digits that read back as the same number. The notation is fixed-point for exponents from -5 to
+     * Returns the fewest digits that read back as the same number. The notation is fixed-point for exponents from -5 to
      * 15, and scientific with a signed exponent otherwise. Infinite values and NaN become null.
      */
-    static void number(Utf8Buffer out, double value) {
+    static String number(double value) {
         if (!Double.isFinite(value)) {
-            out.ascii("null");
-            return;
+            return "null";
         }
         double magnitude = Math.abs(value);
         if (magnitude == 0 || (magnitude >= 1e-3 && magnitude < 1e7)) {
             // In this range, the JDK writes the same text.
-            out.ascii(Double.toString(value));
-            return;
+            return Double.toString(value);
         }
-        if (value < 0) {
-            out.ascii('-');
-        }
+        String sign = value < 0 ? "-" : "";
         BigDecimal decimal = fewestDigits(magnitude);
         String digits = decimal.unscaledValue().toString();
         int exponent = digits.length() - 1 - decimal.scale();
         if (exponent < -5 || exponent > 15) {
-            out.ascii(digits.length() == 1 ? digits : digits.charAt(0) + "." + digits.substring(1));
-            out.ascii(exponent < 0 ? "e-" : "e+");
-            out.ascii(Integer.toString(Math.abs(exponent)));
-        } else {
-            out.ascii(decimal.toPlainString());
-            if (decimal.scale() <= 0) {
-                out.ascii(".0");
-            }
+            String mantissa = digits.length() == 1 ? digits : digits.charAt(0) + "." + digits.substring(1);
+            return sign + mantissa + (exponent < 0 ? "e-" : "e+") + Math.abs(exponent);
         }
+        return sign + decimal.toPlainString() + (decimal.scale() <= 0 ? ".0" : "");
     }
 
     /**

@@ -40,16 +40,14 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
         if (!max.allows(LogbackLevels.toSlf4j(event.getLevel()))) {
             return;
         }
-        Utf8Buffer line = encoder.borrow();
-        encoder.write(event, line);
+        byte[] line = encoder.encode(event);
         lock.lock();
         try {
             // A print stream doesn't throw. It records the error and goes on.
-            out.write(line.array(), 0, line.size());
+            out.write(line, 0, line.length);
             out.flush();
         } finally {
             lock.unlock();
         }
-        encoder.giveBack(line);
     }
 }

@@ -89,7 +89,7 @@ public final class SpanContext {
         private final RustLogFilter filter;
         private final LevelFilter opened;
         private final List<Span> shown;
-        private volatile byte[] json = Utf8Buffer.EMPTY;
+        private volatile List<String> json = List.of();
 
         private View(RustLogFilter filter, LevelFilter opened, List<Span> shown) {
             this.filter = filter;
@@ -102,20 +102,12 @@ public final class SpanContext {
             return opened;
         }
 
-        /**
-         * The members {@code span} and {@code spans} of a log line, each with a comma before it. Empty if no span is
-         * shown.
-         */
-        byte[] json() {
-            if (shown.isEmpty()) {
-                return Utf8Buffer.EMPTY;
+        /** The JSON of each span that is shown, the outermost first. It is made once, for all lines in these spans. */
+        List<String> json() {
+            if (json.size() != shown.size()) {
+                json = shown.stream().map(SpanJson::of).toList();
             }
-            byte[] known = json;
-            if (known.length == 0) {
-                known = SpanJson.members(shown);
-                json = known;
-            }
-            return known;
+            return json;
         }
     }
 }

@@ -69,16 +69,20 @@ class ApiTest {
                         .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
                         .map(JavaClass::getSimpleName))
                 .contains("LogSetup", "Spans", "SpanContext", "Span", "RustLogFilter", "LevelFilter", "JsonLineEncoder")
-                .doesNotContain("FilterGate", "LineAppender", "Directive", "Utf8Buffer");
+                .doesNotContain("FilterGate", "LineAppender", "Directive", "JsonText");
     }
 
     @Test
-    void dependsOnNothingButSlf4jAndLogback() {
+    void dependsOnNothingButSlf4jLogbackAndJackson() {
         classes()
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
-                        "java..", "org.slf4j..", "ch.qos.logback..", "com.gomomento.valkey.operator.logging..")
+                        "java..",
+                        "org.slf4j..",
+                        "ch.qos.logback..",
+                        "tools.jackson.core..",
+                        "com.gomomento.valkey.operator.logging..")
                 .check(MODULE);
     }
 
@@ -87,7 +91,7 @@ class ApiTest {
         noClasses()
                 .that()
                 .haveNameMatching(".*\\.(RustLog|Directive|ValueMatch|RustPattern|RustNumbers|Span|TargetRules|Level"
-                        + "Filter|JsonText|Utf8Buffer|MessageText|Timestamps).*")
+                        + "Filter|JsonText|MessageText).*")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("ch.qos.logback..")

@@ -98,9 +98,8 @@ class GeneratedReferenceTest {
     @MethodSource("floats")
     void printsNumbersAsTheReferenceDoes(String line) {
         String[] parts = line.split(" ", 2);
-        Utf8Buffer out = new Utf8Buffer(8);
-        JsonText.number(out, Double.longBitsToDouble(Long.parseUnsignedLong(parts[0], 16)));
-        assertThat(out).hasToString(parts[1]);
+        assertThat(JsonText.number(Double.longBitsToDouble(Long.parseUnsignedLong(parts[0], 16))))
+                .isEqualTo(parts[1]);
     }
 
     private static Map<String, SpanContext> scopes(JsonNode data) {
@@ -144,10 +143,11 @@ class GeneratedReferenceTest {
     }
 
     private static String shown(SpanContext.View view) {
-        JsonNode line = JSON.readTree("{\"first\":0" + new String(view.json(), StandardCharsets.UTF_8) + "}");
-        List<String> names = new ArrayList<>();
-        line.path("spans").forEach(span -> names.add(span.get("name").asString()));
-        return String.join(">", names);
+        return String.join(
+                ">",
+                view.json().stream()
+                        .map(span -> JSON.readTree(span).get("name").asString())
+                        .toList());
     }
 
     /** Removes the reasons for refused patterns. tracing-subscriber only says at which stage it refused one. */

@@ -35,14 +35,6 @@ class JsonTextTest {
         assertThat(string(text)).isEqualTo('"' + text + '"');
     }
 
-    @Test
-    void replacesHalfSurrogatePairs() {
-        assertThat(string("a\ud83d")).isEqualTo("\"a\ufffd\"");
-        assertThat(string("\ude00b")).isEqualTo("\"\ufffdb\"");
-        assertThat(string("\ude00\ud83d")).isEqualTo("\"\ufffd\ufffd\"");
-        assertThat(string("\ud83d\ud83d\ude00")).isEqualTo("\"\ufffd\ud83d\ude00\"");
-    }
-
     static Stream<Arguments> values() {
         Object[] itself = {"a", null};
         itself[1] = itself;
@@ -83,9 +75,7 @@ class JsonTextTest {
     @ParameterizedTest(name = "{1}")
     @MethodSource("values")
     void keepsTheTypeOfValues(Object value, String json) {
-        Utf8Buffer out = new Utf8Buffer(1);
-        JsonText.value(out, value);
-        assertThat(out).hasToString(json);
+        assertThat(JsonText.of(out -> JsonText.value(out, value))).isEqualTo(json);
     }
 
     @Test
@@ -140,8 +130,6 @@ class JsonTextTest {
     }
 
     private static String string(String text) {
-        Utf8Buffer out = new Utf8Buffer(1);
-        JsonText.string(out, text);
-        return out.toString();
+        return JsonText.of(out -> JsonText.value(out, text));
     }
 }

@@ -78,32 +78,16 @@ public class LogEncoderBenchmark {
         }
     }
 
-    /** Encodes the line into a reused buffer, as the appender does. */
+    /** Encodes the line inside a span. */
     @Benchmark
-    public int encodeInSpan() {
-        return context.call(() -> {
-            Utf8Buffer buffer = encoder.borrow();
-            encoder.write(event, buffer);
-            int size = buffer.size();
-            encoder.giveBack(buffer);
-            return size;
-        });
+    public byte[] encodeInSpan() {
+        return context.call(() -> encoder.encode(event));
     }
 
     /** The same line without a span. */
     @Benchmark
-    public int encodeWithoutSpan() {
-        Utf8Buffer buffer = encoder.borrow();
-        encoder.write(event, buffer);
-        int size = buffer.size();
-        encoder.giveBack(buffer);
-        return size;
-    }
-
-    /** Encodes the line into a new array, as logback's own appenders need it. */
-    @Benchmark
-    public byte[] encodeToArray() {
-        return context.call(() -> encoder.encode(event));
+    public byte[] encodeWithoutSpan() {
+        return encoder.encode(event);
     }
 
     /** The whole path: an event is built through slf4j, filtered, encoded and written to a stream that drops it. */

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.ReplicaLink;
+import com.gomomento.valkey.operator.core.observe.Replicas;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.Failover;
 import com.gomomento.valkey.operator.core.plan.note.Announcement;
@@ -17,15 +18,6 @@ import java.util.stream.Stream;
 
 /** Chooses the replica that takes over from a primary. */
 public final class Heir {
-
-    /**
-     * Orders replicas by their offset. Of equal replicas, the first by name is the greatest, so that all operators
-     * choose the same. {@code NodeLossElection} and {@code TakeoverRule} must keep the same order.
-     */
-    static final Comparator<Map.Entry<NodeName, Reachable>> BY_DATA = Comparator.comparing(
-                    (Map.Entry<NodeName, Reachable> replica) ->
-                            replica.getValue().offset())
-            .thenComparing(Map.Entry.<NodeName, Reachable>comparingByKey().reversed());
 
     private Heir() {}
 
@@ -44,7 +36,7 @@ public final class Heir {
                 .map(other -> Map.entry(other.getKey(), (Reachable) other.getValue()))
                 .max(Comparator.comparing(
                                 (Map.Entry<NodeName, Reachable> replica) -> isFit(replica.getValue(), primary))
-                        .thenComparing(BY_DATA))
+                        .thenComparing(Replicas.BY_DATA))
                 .map(heir -> new Failover(heir.getKey(), heir.getValue().id(), primary.id(), Failover.Mode.GRACEFUL));
     }
 

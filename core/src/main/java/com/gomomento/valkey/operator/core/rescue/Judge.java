@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.observe.MemberBelief.Health;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.ReplicaLink;
+import com.gomomento.valkey.operator.core.observe.Replicas;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.Failover;
 import java.time.Duration;
 import java.time.Instant;
@@ -123,7 +124,7 @@ public final class Judge {
         }
         return replicas(primary, evidence.siblings()).entrySet().stream()
                 .filter(replica -> link(replica.getValue()).copied())
-                .max(Heir.BY_DATA)
+                .max(Replicas.BY_DATA)
                 .map(heir -> promote(heir.getKey(), heir.getValue(), primary, evidence, now))
                 .orElse(new Verdict.Leave("no replica has its data"));
     }

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.observe.MemberBelief.Health;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.observe.Replicas;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
@@ -43,10 +44,8 @@ public final class TakeoverRule implements Rule.Repair {
     /** How long to wait for a silent sibling, which may have more data. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** By received data, most last. Of equal replicas, the first by name counts as the greatest. */
-    static final Comparator<Member> BY_DATA = Comparator.comparing(
-                    (Member member) -> member.answer().orElseThrow().offset())
-            .thenComparing(Comparator.comparing(Member::name).reversed());
+    static final Comparator<Member> BY_DATA =
+            Replicas.byData(Member::name, member -> member.answer().orElseThrow());
 
     /** An election that began at the last moment is over after this time. */
     private static final Duration MARGIN = Duration.ofSeconds(10);

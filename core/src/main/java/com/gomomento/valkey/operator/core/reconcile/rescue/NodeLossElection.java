@@ -5,14 +5,13 @@ import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.observe.Replicas;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.Failover;
 import com.gomomento.valkey.operator.core.reconcile.step.Observations;
 import com.gomomento.valkey.operator.core.rescue.Suspect;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -53,10 +52,7 @@ final class NodeLossElection {
                         .replication()
                         .filter(NodeReport.ReplicaLink::copied)
                         .isPresent())
-                .max(Comparator.comparing((Map.Entry<NodeName, Reachable> replica) ->
-                                replica.getValue().offset())
-                        .thenComparing(
-                                Map.Entry.<NodeName, Reachable>comparingByKey().reversed()))
+                .max(Replicas.BY_DATA)
                 .filter(heir -> Guards.wasInSync(heir.getValue(), silence)
                         && hasVoters(heir.getValue(), primary)
                         && !knowsUnaskedReplica(heir.getValue(), primary))

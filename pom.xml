@@ -23,6 +23,7 @@
     <module>logging</module>
     <module>valkey-adapter</module>
     <module>k8s-adapter</module>
+    <module>custom-resources</module>
     <module>operator-app</module>
     <module>mover</module>
     <module>examples/embedding</module>
@@ -80,6 +81,11 @@
       <dependency>
         <groupId>com.gomomento.valkey.operator</groupId>
         <artifactId>valkey-operator-k8s-adapter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.gomomento.valkey.operator</groupId>
+        <artifactId>valkey-operator-custom-resources</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -23,7 +23,7 @@ release_image() {
 release_libraries() {
     local repository=file://$DIST/maven
     echo "Libraries"
-    ship_maven -P release -pl bom,operator-app,test-harness/sim -am deploy -Dmaven.install.skip \
+    ship_maven -P release -pl bom,operator-app,custom-resources,test-harness/sim -am deploy -Dmaven.install.skip \
         "-DaltDeploymentRepository=dist::$repository"
     tar -C "$DIST" --owner=0 --group=0 --remove-files -czf "$DIST/maven.tgz" maven
 }

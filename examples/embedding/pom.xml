@@ -30,6 +30,14 @@
     </dependency>
     <dependency>
       <groupId>com.gomomento.valkey.operator</groupId>
+      <artifactId>valkey-operator-k8s-adapter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.gomomento.valkey.operator</groupId>
+      <artifactId>valkey-operator-custom-resources</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.gomomento.valkey.operator</groupId>
       <artifactId>valkey-operator-simulator</artifactId>
       <scope>test</scope>
     </dependency>

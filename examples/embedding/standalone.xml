@@ -49,6 +49,14 @@
     </dependency>
     <dependency>
       <groupId>com.gomomento.valkey.operator</groupId>
+      <artifactId>valkey-operator-k8s-adapter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.gomomento.valkey.operator</groupId>
+      <artifactId>valkey-operator-custom-resources</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.gomomento.valkey.operator</groupId>
       <artifactId>valkey-operator-simulator</artifactId>
       <scope>test</scope>
     </dependency>
@@ -65,7 +73,7 @@
       <!-- The default of older Mavens does not find JUnit's tests. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </plugin>
     </plugins>
   </build>

@@ -85,7 +85,7 @@ cp -r examples/embedding/src/{main,test} "$work/src"
 find "$work/src/test" -name '*.java' ! -name FailoverTest.java -delete
 cp examples/embedding/standalone.xml "$work/pom.xml"
 git clone -q "file://$PWD" "$work/clone"
-maven -f "$work/clone/pom.xml" -pl bom,logging,valkey-adapter,test-harness/sim -am install -DskipUnitTests
+maven -f "$work/clone/pom.xml" -pl bom,logging,valkey-adapter,custom-resources,test-harness/sim -am install -DskipUnitTests
 runs_example
 
 echo "== The example, with the libraries of the release"

@@ -14,19 +14,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/dev/EMBEDDING.md} shows only what is in this module, and what its programs print. {@code TopologyExampleIT} runs the one that needs a server. */
+/** {@code docs/dev/EMBEDDING.md} shows only what is in this module, and what its programs print. {@code TopologyExampleIT} and {@code ProvisionExampleIT} run those that need real parts. */
 class PageTest {
 
     private static final Path PAGE = Path.of("../../docs/dev/EMBEDDING.md");
     private static final Path SOURCES = Path.of("src/main/java/example/embedding");
 
     @Test
-    void itBeginsWithThreeWholePrograms() throws IOException {
+    void itBeginsWithFourWholePrograms() throws IOException {
         assertThat(blocks("java"))
                 .startsWith(
                         text(Path.of("src/test/java/example/embedding/FailoverTest.java")),
                         text(SOURCES.resolve("Topology.java")),
-                        text(SOURCES.resolve("Logging.java")));
+                        text(SOURCES.resolve("Logging.java")),
+                        text(SOURCES.resolve("Provision.java")));
         assertThat(blocks("yaml")).containsExactly(text(Path.of("src/test/resources/shop.yaml")));
         assertThat(flat(text(Path.of("standalone.xml"))))
                 .contains(flat(blocks("xml").getFirst()));

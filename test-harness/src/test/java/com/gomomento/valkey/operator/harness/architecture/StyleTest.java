@@ -31,6 +31,7 @@ class StyleTest {
                 "operator-app",
                 "test-harness",
                 "test-harness/sim",
+                "custom-resources",
                 "examples/embedding")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src"))) {
                 files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,10 +35,12 @@ class CutOffOperatorIT {
         List<NetworkCut> cuts = new ArrayList<>();
         try (Writer writer = cluster.startWriter()) {
             cuts.add(scenario.faults().cut(replica, Way.IN, Traffic.resettingTheBus()));
-            Patience.until(
+            Patience.untilNone(
                     LIMIT,
                     "the replica to lose its bus connections",
-                    () -> !call(replica, "CLUSTER", "LINKS").toString().contains("from"));
+                    () -> Stream.of(call(replica, "CLUSTER", "LINKS").toString())
+                            .filter(links -> links.contains("from"))
+                            .toList());
             for (Pod primary : primaries) {
                 cuts.add(scenario.faults()
                         .cut(

@@ -86,7 +86,13 @@ prepare_tools_of_tests() {
     ensure_packages gcc gcc libc6-dev # for a module of the servers
     ensure_modules
     ensure_helm
+    ensure_earlier_libraries
     if has_conda; then ensure_data_tools; fi
+}
+
+ensure_earlier_libraries() {
+    maven -q -f "$LOCAL/earlier-libraries.xml" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
+        "-DoutputDirectory=$CACHE/earlier-operators/libraries"
 }
 
 # build_all ARGUMENT...: always up to "package". With an earlier phase, modules see each other's folders instead of jars, and

@@ -13,10 +13,15 @@ import java.util.stream.Collectors;
  */
 final class EarlierOperator implements AutoCloseable {
     private static final String BIN = System.getProperty("java.home") + "/bin/";
+    private static final Path CACHE = Path.of(
+            System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache"),
+            "valkey-operator/earlier-operators");
+
+    /** Those of {@code earlier-libraries.xml}, which {@code ./dev} has fetched, and today's for the rest. */
     private static final String LIBRARIES = Arrays.stream(
                     System.getProperty("java.class.path").split(":"))
-            .filter(entry -> !entry.contains("/target/"))
-            .collect(Collectors.joining(":"));
+            .filter(entry -> !entry.matches(".*/(target|io/fabric8|ch/qos/logback)/.*"))
+            .collect(Collectors.joining(":", CACHE + "/libraries/*:", ""));
 
     /** The folder gets its name last, so a build that is killed leaves nothing that looks complete. */
     private static final String BUILD = """
@@ -66,8 +71,7 @@ final class EarlierOperator implements AutoCloseable {
     }
 
     private static Path built(String commit) {
-        String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache");
-        Path folder = Path.of(cache, "valkey-operator", "earlier-operators", commit);
+        Path folder = CACHE.resolve(commit);
         if (!Files.isDirectory(folder)) {
             HostCommand.run(
                     400, List.of("bash", "-ec", BUILD, folder.toString(), commit, BIN + "javac", LIBRARIES), "");

@@ -49,7 +49,7 @@ public final class Provision {
     }
 
     private static void printMembers(Config config, ClusterKey key) throws InterruptedException {
-        try (var adapter = Fabric8KubernetesPort.connect(config, System.err::println, InstantSource.system())) {
+        try (var adapter = Fabric8KubernetesPort.connect(config, entry -> {}, InstantSource.system())) {
             adapter.restrictTo(key.namespace());
             adapter.start((_, _) -> {});
             if (!adapter.awaitSynced(Duration.ofMinutes(1))

@@ -27,6 +27,8 @@ public final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
                     "uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
+    private static final String REPLACEMENT = Character.toString(0xfffd);
+
     private final RustLogFilter filter;
 
     /** Creates an encoder that shows every span. */
@@ -89,7 +91,7 @@ public final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
     /** Half of a surrogate pair becomes the replacement character, where the JDK would write a question mark. */
     private static byte[] utf8(String text) {
         boolean hasSurrogates = text.chars().anyMatch(unit -> Character.isSurrogate((char) unit));
-        return (hasSurrogates ? text.replaceAll("\\p{Cs}", "\ufffd") : text).getBytes(StandardCharsets.UTF_8);
+        return (hasSurrogates ? text.replaceAll("\\p{Cs}", REPLACEMENT) : text).getBytes(StandardCharsets.UTF_8);
     }
 
     private static void fields(ILoggingEvent event, JsonGenerator out) {

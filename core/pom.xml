@@ -21,9 +21,9 @@
 
   <dependencies>
     <dependency>
-      <!-- Only the compiler sees these annotations. It writes the builders and withers of the records that have one. -->
+      <!-- Only the compiler sees it. It writes the builders and withers of the records that have its annotation. -->
       <groupId>io.soabase.record-builder</groupId>
-      <artifactId>record-builder-core</artifactId>
+      <artifactId>record-builder-processor</artifactId>
       <version>${record-builder.version}</version>
       <scope>provided</scope>
     </dependency>

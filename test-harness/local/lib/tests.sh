@@ -351,7 +351,7 @@ command_bench() {
     PYTHONDONTWRITEBYTECODE=1 exec "$ROOT/test-harness/bench/$name" "$@"
 }
 
-# command_sim ARGUMENT...: the loop in a simulated world; needs no instance, no root and nothing but the JDK.
+# command_sim ARGUMENT...: the loop in a simulated world; needs no instance and no root, but only the JDK and Maven.
 command_sim() {
     local jar=$ROOT/test-harness/sim/target/dev-sim.jar
     ensure_jdk25
@@ -367,9 +367,11 @@ compile_sim() {
     fi
     mkdir -p "$(dirname "$jar")"
     work=$(mktemp -d "$jar.XXXXXX")
+    maven -q -pl core dependency:build-classpath -Dmdep.includeScope=provided "-Dmdep.outputFile=$work/generator" >&2
     # These files read manifests, for which they need libraries.
     find "${sources[@]}" -name '*.java' ! -path '*/sim/manifest/*' ! -name SimulatedKubernetes.java -printf '"%p"\n' >"$work/sources"
-    "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -d "$work/classes" "@$work/sources"
+    "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -proc:full -AdefaultNotNull=true \
+        -cp "$(<"$work/generator")" -d "$work/classes" "@$work/sources"
     "$JAVA_HOME/bin/jar" --create --file "$work/jar" -C "$work/classes" .
     touch -r "$work/sources" "$work/jar"
     mv "$work/jar" "$jar"

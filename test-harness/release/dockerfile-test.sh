@@ -42,7 +42,7 @@ printf 'FROM scratch\nADD image.tar /\n' >"$work/debian"
 printf 'FROM docker.io/library/debian:%s-slim\nCOPY maven /maven\nENV JAVA_HOME="%s" PATH=/maven/bin:/usr/bin\n' \
     "$DEBIAN_STABLE" "$JAVA_HOME" >"$work/maven"
 buildah build --pull-never -f "$work/debian" -t "docker.io/library/debian:$DEBIAN_STABLE-slim" "$work/context"
-buildah build --pull-never -f "$work/maven" -t docker.io/library/maven:3.9-eclipse-temurin-25 "$work/context"
+buildah build --pull-never -f "$work/maven" -t docker.io/library/maven:3.10-eclipse-temurin-25 "$work/context"
 step_done
 
 step "Dockerfile"

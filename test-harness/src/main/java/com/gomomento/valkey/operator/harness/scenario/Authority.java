@@ -44,14 +44,14 @@ public final class Authority {
         this.intermediates = intermediates;
     }
 
-    /** Makes a root CA in a new folder. */
+    /** Makes a root CA in a new folder. Python refuses one without a key usage. */
     public static Authority root(Path folder) {
         return new Authority(
                 folder,
                 shell(
                         folder,
                         "openssl req -x509 -newkey " + P256 + " -noenc -keyout ca.key -out ca.crt -days 999 -subj /CN="
-                                + folder.getFileName() + " 2>log; cat ca.crt",
+                                + folder.getFileName() + " -addext keyUsage=keyCertSign 2>log; cat ca.crt",
                         ""),
                 "");
     }

@@ -49,9 +49,10 @@ class VolumesIT {
             Set<String> pods = shop.podNames();
             scenario.bench().kubectl().run("-n", scenario.namespace(), "delete", "pods", "--all", "--wait=false");
             claims.awaitGone(pods);
-            claims.settled();
+            scenario.check(shop).settled(LIMIT);
             writer.stop();
             writer.assertNothingLost();
+            claims.awaitUnusedJudged();
         }
         canaries.assertAll();
         assertThat(claims.condition("DataLost")).isEmpty();

@@ -40,7 +40,7 @@ scales_to 3
 
 echo "== A primary dies"
 primary=$(kubectl get pods -l valkey.gomomento.com/role=primary -o jsonpath='{.items[0].metadata.name}')
-kubectl exec "$primary" -- kill -TERM 1 || true # the container ends under it
+kubectl exec "$primary" -- busybox killall -TERM valkey-server || true # the container ends under it
 kubectl wait "valkeynode/$primary" --for=delete --timeout=300s
 scales_to 3
 

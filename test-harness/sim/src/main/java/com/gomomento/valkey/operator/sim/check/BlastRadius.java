@@ -290,6 +290,14 @@ public final class BlastRadius extends Invariant {
         return !server.answers() && !server.hasEnded() && server.answeredWithin(IN_FLIGHT_MILLIS);
     }
 
+    /** True if a hung server only believes that it is a primary, because another one serves its slots. */
+    private boolean isReplaced(Roster.Instance old) {
+        SlotSet slots = Truth.ownSlots(old.server());
+        return !old.server().answers()
+                && shard(old.clusterUid(), old.shard().index()).stream()
+                        .anyMatch(next -> slots.minus(next.server().serves()).isEmpty());
+    }
+
     private void checkMajority(Roster.Instance process, String deed) {
         servedUntil.values().removeIf(ended -> truth().timeline().nowMillis() - ended > IN_FLIGHT_MILLIS);
         long serving = servedUntil.keySet().stream()
@@ -304,7 +312,7 @@ public final class BlastRadius extends Invariant {
             boolean there = truth().podExists(other)
                     || (other.server().answers() && truth().isKnown(other))
                     || (serves && truth().network().reaches(other.server(), process.server()));
-            if (owns(other) && there) {
+            if (owns(other) && there && !isReplaced(other)) {
                 owners++;
                 serving += serves || hasJustHung(other.server()) ? 1 : 0;
             }

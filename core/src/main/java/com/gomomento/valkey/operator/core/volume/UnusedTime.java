@@ -47,6 +47,11 @@ public record UnusedTime(Duration counted, Instant at) {
         return since.compareTo(step(keep)) < 0 ? this : new UnusedTime(counted.plus(since), at.plus(since));
     }
 
+    /** True if some of the counted time lies before this moment. */
+    public boolean hasCountedBefore(Instant moment) {
+        return counted.isPositive() && at.minus(counted).isBefore(moment);
+    }
+
     /** Returns when the time is up, if nothing stops it. */
     public Instant end(Duration keep) {
         return at.plus(keep).minus(counted);

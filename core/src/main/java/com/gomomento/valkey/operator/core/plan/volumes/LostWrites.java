@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -152,6 +153,7 @@ final class LostWrites {
                     : Optional.of(Finding.COMPARED);
         }
         if (!LastServer.hasLed(volume, situation)
+                && !wasElectedOutOfSight(read, situation)
                 && (!read.led() || read.slots().isEmpty())) {
             // A power cut may have emptied the nodes.conf of a replica that was elected out of sight.
             boolean unknown = read.nodes().isEmpty()
@@ -178,6 +180,18 @@ final class LostWrites {
             case LIKELY_LACKS_SOME -> planned ? Optional.of(ofHandover) : Optional.empty();
             case LACKS_SOME -> Optional.empty();
         };
+    }
+
+    /**
+     * True if a replica has become a primary behind a network partition. When the partition ends, it may give up its slots before it follows
+     * their owner. If it ends in between, only its role and its higher epoch show that it has served.
+     */
+    private static boolean wasElectedOutOfSight(CandidateVolume read, Situation situation) {
+        return LastServer.wasOutOfSight(read.volume())
+                && read.led()
+                && LastServer.position(read.volume(), situation)
+                        .filter(noted -> noted.role() == Role.REPLICA && noted.epoch() < read.epoch())
+                        .isPresent();
     }
 
     /** A former primary becomes a replica as soon as a network partition ends, but its files have its own writes until a full sync replaces them. */

@@ -207,7 +207,12 @@ public final class RetireVolumesRule implements Rule.Repair {
     private static Optional<Instant> retire(Volume volume, Situation situation, Draft draft) {
         Finding finding = LostWrites.of(volume, situation).orElse(Finding.INCONCLUSIVE);
         Duration keep = situation.spec().storage().map(Storage::keepUnused).orElse(Storage.KEEP_UNUSED);
+        // A server behind a network partition goes on writing while its volume counts as unused. Those writes get the
+        // whole time.
+        Optional<Instant> written =
+                CandidateVolume.of(volume, situation).reading().map(Reading::writtenAt);
         UnusedTime time = UnusedTime.of(volume)
+                .filter(noted -> written.filter(noted::hasCountedBefore).isEmpty())
                 .map(noted -> noted.next(situation.now(), keep))
                 .orElseGet(() -> UnusedTime.begin(situation.now()));
         if (finding == Finding.RETIRED || !time.end(keep).isAfter(situation.now())) {

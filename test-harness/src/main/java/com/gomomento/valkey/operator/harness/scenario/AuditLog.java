@@ -18,9 +18,6 @@ public final class AuditLog {
     private static final Set<String> READS = Set.of("get", "list", "watch");
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The end of the log may be half written; what is read twice is told once. */
-    private static final int OVERLAP = 64 * 1024;
-
     private final Path file;
     private final Set<Request> told = new HashSet<>();
     private long asked;
@@ -81,7 +78,7 @@ public final class AuditLog {
         List<Request> requests = new ArrayList<>();
         try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {
             // A log that has become shorter was begun anew.
-            log.seek(position <= log.length() ? position : 0);
+            log.seek(startOfLine(log, position <= log.length() ? position : 0));
             byte[] bytes = new byte[(int) (log.length() - log.getFilePointer())];
             log.readFully(bytes);
             String text = new String(bytes, StandardCharsets.UTF_8);
@@ -98,13 +95,25 @@ public final class AuditLog {
         return requests;
     }
 
+    /** A position may lie in the middle of a line, and the rest of a line can look like a whole one. */
+    private static long startOfLine(RandomAccessFile log, long position) throws IOException {
+        for (long start = position; start > 0; start--) {
+            log.seek(start - 1);
+            if (log.read() == '\n') {
+                return start;
+            }
+        }
+        return 0;
+    }
+
     /**
      * Requests of the whole run that lacked a right, each told once, to whoever asks first. An unhandled 403 must never be
      * the way in which a missing right is found.
      */
     public synchronized List<Request> takeForbidden() {
-        long from = Math.max(0, asked - OVERLAP);
+        long from = asked;
         asked = position();
+        // A line that is written meanwhile is read twice.
         return since(from).stream()
                 .filter(request -> request.forbidden() && told.add(request))
                 .toList();

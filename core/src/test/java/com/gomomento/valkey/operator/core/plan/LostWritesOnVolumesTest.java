@@ -18,6 +18,7 @@ import com.gomomento.valkey.operator.core.volume.Finding;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.SyncPoint;
+import com.gomomento.valkey.operator.core.volume.UnusedTime;
 import com.gomomento.valkey.operator.core.volume.UnusedVolume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.time.Duration;
@@ -175,6 +176,27 @@ class LostWritesOnVolumesTest {
     /** The majority may have elected the replica, and then have lost its power. Its primary then serves on with the same epoch. */
     @Test
     void aReplicaThatIsSilentWhileMostPrimariesAreOutOfSightIsRead() {
+        loseReplicaWithMostPrimaries();
+
+        assertThat(only(VolumeAction.Read.class, world.step()))
+                .extracting(read -> read.volume().name())
+                .contains(volumeOf(replica));
+    }
+
+    /** When the network partition ends, an elected replica gives up its slots and follows their owner. It may end after either step. */
+    @ParameterizedTest
+    @CsvSource({"PRIMARY, 1, true", "REPLICA, 2, true", "REPLICA, 1, false", "REPLICA, 0, false"})
+    void aReplicaOutOfSightIsReportedUnlessItsEpochRulesOutAnElection(Role role, int epochs, boolean reported) {
+        loseReplicaWithMostPrimaries();
+        long epoch = primary.epoch + epochs;
+        primary.epoch += 2;
+        world.step();
+        read(replica, files -> files.stoodAt(role, epoch, role == Role.PRIMARY ? SlotSet.EMPTY : primary.slots));
+
+        assertThat(isReported(replica, world.step())).isEqualTo(reported);
+    }
+
+    private void loseReplicaWithMostPrimaries() {
         List<SceneNode> beyond =
                 scene.nodes.stream().filter(node -> node.shard > 0).toList();
         beyond.forEach(node -> node.answers = false);
@@ -182,10 +204,24 @@ class LostWritesOnVolumesTest {
         world.step();
         beyond.forEach(node -> node.answers = true);
         dropReplicas();
+    }
 
-        assertThat(only(VolumeAction.Read.class, world.step()))
-                .extracting(read -> read.volume().name())
-                .contains(volumeOf(replica));
+    @ParameterizedTest
+    @CsvSource({"-7200, 3600", "0, 0"})
+    void theTimeOfAVolumeBeginsAnewAfterItsLastWrite(int writtenAfterSeconds, int countedSeconds) {
+        crash();
+        world.step();
+        String counted = new UnusedTime(Duration.ofHours(1), scene.now).text();
+        world.change(primary, volume -> volume.notes.put(UnusedTime.ANNOTATION, counted));
+        read(primary, files -> {
+            files.growth = OptionalLong.of(300);
+            files.writtenAt = scene.now.plusSeconds(writtenAfterSeconds);
+        });
+
+        world.step();
+
+        assertThat(UnusedTime.of(world.volume(primary)).map(UnusedTime::counted))
+                .contains(Duration.ofSeconds(countedSeconds));
     }
 
     @Test

@@ -42,6 +42,9 @@ final class LostWrites {
     private static final Pattern TIED = Pattern.compile("(?i)volume('s)? node affinity");
     private static final Duration POLL = Duration.ofSeconds(2);
 
+    /** With fewer shards, the other primaries are no majority. */
+    private static final int FEWEST_SHARDS_TO_ELECT = 3;
+
     private LostWrites() {}
 
     /** Begins the readings, and returns the volumes whose readers must stay. Call it only while no shard has an outage. */
@@ -115,8 +118,8 @@ final class LostWrites {
     }
 
     /** Returns the finding of a volume; empty if it has yet to be read, or likely has lost writes. */
-    static Optional<Finding> of(Volume volume, Situation situation) {
-        return withoutReading(volume, situation).or(() -> ofFiles(CandidateVolume.of(volume, situation), situation));
+    static Optional<Finding> of(CandidateVolume read, Situation situation) {
+        return withoutReading(read.volume(), situation).or(() -> ofFiles(read, situation));
     }
 
     private static Optional<Finding> withoutReading(Volume volume, Situation situation) {
@@ -152,9 +155,7 @@ final class LostWrites {
                     ? Optional.empty()
                     : Optional.of(Finding.COMPARED);
         }
-        if (!LastServer.hasLed(volume, situation)
-                && !wasElectedOutOfSight(read, situation)
-                && (!read.led() || read.slots().isEmpty())) {
+        if (!mayHaveServed(read, situation)) {
             // A power cut may have emptied the nodes.conf of a replica that was elected out of sight.
             boolean unknown = read.nodes().isEmpty()
                     && (LastServer.wasOutOfSight(volume) || read.position().isEmpty());
@@ -182,15 +183,20 @@ final class LostWrites {
         };
     }
 
-    /**
-     * True if a replica has become a primary behind a network partition. When the partition ends, it may give up its slots before it follows
-     * their owner. If it ends in between, only its role and its higher epoch show that it has served.
-     */
-    private static boolean wasElectedOutOfSight(CandidateVolume read, Situation situation) {
-        return LastServer.wasOutOfSight(read.volume())
-                && read.led()
-                && LastServer.position(read.volume(), situation)
-                        .filter(noted -> noted.role() == Role.REPLICA && noted.epoch() < read.epoch())
+    /** False if the notes and the files together show that a volume's server was never a primary with slots. */
+    private static boolean mayHaveServed(CandidateVolume read, Situation situation) {
+        Volume volume = read.volume();
+        if (LastServer.hasLed(volume, situation) || (read.led() && !read.slots().isEmpty())) {
+            return true;
+        }
+        // Most primaries can elect a replica behind a network partition. When the partition ends, that server gives up
+        // its slots, and then follows a primary with a still higher epoch. So its role proves nothing, and only its
+        // epoch can rule out the election.
+        long highestOwnEpoch = read.led() ? read.epoch() : read.epoch() - 1;
+        return LastServer.wasOutOfSight(volume)
+                && (read.led() || situation.shards().size() >= FEWEST_SHARDS_TO_ELECT)
+                && LastServer.position(volume, situation)
+                        .filter(noted -> noted.role() == Role.REPLICA && noted.epoch() < highestOwnEpoch)
                         .isPresent();
     }
 

@@ -75,25 +75,25 @@ public final class RetireVolumesRule implements Rule.Repair {
         List<Volume> blocking = new ArrayList<>();
         for (Volume volume : unused) {
             Optional<Instant> end = Optional.empty();
-            boolean skipped = SkippedVolumes.has(volume, situation);
+            CandidateVolume read = CandidateVolume.of(volume, situation);
             if (draft.volumes().recovers()) {
                 draft.waitUntil("all slots are served");
-            } else if (skipped) {
+            } else if (read.skipped()) {
                 blocking.add(volume);
-                if (isSkippedUnread(volume, situation, draft)) {
+                if (isSkippedUnread(read, situation, draft)) {
                     report(volume, "", situation, draft);
                 }
                 draft.advise(
                         "the skipped volume " + volume.name()
                                 + " may have data that the cluster lacks; delete that PersistentVolumeClaim when you no longer need it");
-            } else if (mayHaveKeysOf(draft.fill().lost(), volume, situation)) {
+            } else if (mayHaveKeysOf(draft.fill().lost(), read)) {
                 // It may have the last copies of keys whose slots come back empty.
                 SkippedVolumes.note(volume, draft);
-            } else if (!isReplaced(volume, situation, draft)) {
+            } else if (!isReplaced(read, situation, draft)) {
                 blocking.add(volume);
-            } else if (hasNoLoss(volume, situation, draft) && !isLastResort(volume, unused, situation, draft)) {
+            } else if (hasNoLoss(read, situation, draft) && !isLastResort(volume, unused, situation, draft)) {
                 unneeded.add(volume);
-                end = retire(volume, situation, draft);
+                end = retire(read, situation, draft);
                 if (!Finding.rulesOutLoss(volume)) {
                     blocking.addFirst(volume);
                 }
@@ -101,7 +101,7 @@ public final class RetireVolumesRule implements Rule.Repair {
                 blocking.add(volume);
             }
             if (!VolumeNotesRule.mustStayUnchanged(volume, draft)) {
-                draft.volumes().keep(UnusedVolume.of(volume, skipped, end));
+                draft.volumes().keep(UnusedVolume.of(volume, read.skipped(), end));
             }
         }
         RoomForClaims.surplus(unneeded, situation, draft).forEach(volume -> delete(volume, situation, draft));
@@ -109,19 +109,19 @@ public final class RetireVolumesRule implements Rule.Repair {
     }
 
     /** True if a user has skipped a former primary's volume while its shard was served, so that no start has reported it. */
-    private static boolean isSkippedUnread(Volume volume, Situation situation, Draft draft) {
+    private static boolean isSkippedUnread(CandidateVolume read, Situation situation, Draft draft) {
+        Volume volume = read.volume();
         return !SkippedVolumes.isNoted(volume)
                 && !draft.volumes().notes(volume).containsKey(VolumeNotes.STANDING)
                 && VolumeNotesRule.isOutranked(volume, situation)
-                && LostWrites.of(volume, situation).isEmpty();
+                && LostWrites.of(read, situation).isEmpty();
     }
 
     /** The target of a move has keys before it owns their slots. So only a volume that its own shard has replaced is ruled out by its slots. */
-    private static boolean mayHaveKeysOf(SlotSet slots, Volume volume, Situation situation) {
-        CandidateVolume candidate = CandidateVolume.of(volume, situation);
+    private static boolean mayHaveKeysOf(SlotSet slots, CandidateVolume read) {
         return !slots.isEmpty()
-                && candidate.mayHaveKeys()
-                && (candidate.slots().intersects(slots) || !VolumeNotes.has(volume, UnusedTime.ANNOTATION));
+                && read.mayHaveKeys()
+                && (read.slots().intersects(slots) || !VolumeNotes.has(read.volume(), UnusedTime.ANNOTATION));
     }
 
     /** A replaced server that outlives its pod still takes over if its successor fails, and then its volume gets the newest writes. */
@@ -145,7 +145,8 @@ public final class RetireVolumesRule implements Rule.Repair {
     }
 
     /** True if other servers have taken a volume's place. */
-    private static boolean isReplaced(Volume volume, Situation situation, Draft draft) {
+    private static boolean isReplaced(CandidateVolume read, Situation situation, Draft draft) {
+        Volume volume = read.volume();
         Shard shard = situation.shard(volume.shard());
         if (shard.owner().filter(Member::serves).isPresent()
                 && VolumeNotesRule.hasHigherEpoch(volume, shard.owner().get())
@@ -160,21 +161,22 @@ public final class RetireVolumesRule implements Rule.Repair {
         if (obstacle.isEmpty()
                 || LastServer.wasRetired(volume, situation)
                 || VolumeNotes.position(volume).isEmpty()
-                || CandidateVolume.of(volume, situation).reading().isPresent()) {
-            LostWrites.of(volume, situation)
+                || read.reading().isPresent()) {
+            LostWrites.of(read, situation)
                     .ifPresent(found -> draft.volumes().note(volume, Finding.ANNOTATION, found.name()));
         }
         return obstacle.isEmpty();
     }
 
     /** True if nothing shows lost writes on a volume, and no reading is about to. It reports the loss if there is one. */
-    private static boolean hasNoLoss(Volume volume, Situation situation, Draft draft) {
-        if (LostWrites.of(volume, situation).isPresent()) {
+    private static boolean hasNoLoss(CandidateVolume read, Situation situation, Draft draft) {
+        Volume volume = read.volume();
+        if (LostWrites.of(read, situation).isPresent()) {
             return true;
         }
-        Optional<Reading> files = CandidateVolume.of(volume, situation).reading();
+        Optional<Reading> files = read.reading();
         files.ifPresentOrElse(
-                read -> report(volume, " until " + read.writtenAt(), situation, draft),
+                its -> report(volume, " until " + its.writtenAt(), situation, draft),
                 () -> draft.waitUntil("volume " + volume.name() + " has been read"));
         return files.isEmpty() && LostWrites.isOutOfReach(volume, situation) && !EarlierDoubt.isOpen(volume);
     }
@@ -204,13 +206,13 @@ public final class RetireVolumesRule implements Rule.Repair {
     }
 
     /** Deletes a volume that has a receipt, or whose time is up. Returns when that is, while the time runs. */
-    private static Optional<Instant> retire(Volume volume, Situation situation, Draft draft) {
-        Finding finding = LostWrites.of(volume, situation).orElse(Finding.INCONCLUSIVE);
+    private static Optional<Instant> retire(CandidateVolume read, Situation situation, Draft draft) {
+        Volume volume = read.volume();
+        Finding finding = LostWrites.of(read, situation).orElse(Finding.INCONCLUSIVE);
         Duration keep = situation.spec().storage().map(Storage::keepUnused).orElse(Storage.KEEP_UNUSED);
         // A server behind a network partition goes on writing while its volume counts as unused. Those writes get the
         // whole time.
-        Optional<Instant> written =
-                CandidateVolume.of(volume, situation).reading().map(Reading::writtenAt);
+        Optional<Instant> written = read.reading().map(Reading::writtenAt);
         UnusedTime time = UnusedTime.of(volume)
                 .filter(noted -> written.filter(noted::hasCountedBefore).isEmpty())
                 .map(noted -> noted.next(situation.now(), keep))

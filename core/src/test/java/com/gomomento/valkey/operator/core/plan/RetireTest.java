@@ -10,9 +10,13 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What goes, and what is kept from going. */
 class RetireTest {
@@ -140,6 +144,21 @@ class RetireTest {
         Scene scene = replaced();
         scene.node(0, 2).blocked(new PodView.Unschedulable("0/3 nodes are available: 3 Insufficient memory"));
         assertThat(deleted(scene)).containsExactly(scene.nodes.get(1).name);
+    }
+
+    /** The pod of a lost member keeps its place in a quota until it has ended. */
+    @ParameterizedTest
+    @CsvSource({"1, false", "6, false", "7, true"})
+    void aReplacedReplicaMakesRoomInAQuotaOnlyAfterAGracePeriod(int refusals, boolean goes) {
+        Scene scene = replaced();
+        SceneNode refused = scene.node(0, 2);
+        refused.podExists = false;
+        refused.noted = false;
+        scene.ledger = scene.ledger.withRefusals(new TreeMap<>(Map.of(
+                KubernetesAction.CreateMember.key(refused.name),
+                new Ledger.Refusal("exceeded quota: pods", true, refusals, scene.now.plusSeconds(1)))));
+
+        assertThat(deleted(scene).contains(scene.nodes.get(1).name)).isEqualTo(goes);
     }
 
     @Test

@@ -45,6 +45,9 @@ public final class RetireRule implements Rule.Repair {
 
     private static final int GRACE_SECONDS = 30;
 
+    /** The tries to create a pod take longer than {@link #GRACE_SECONDS} only from this one on. */
+    private static final int REFUSALS_IN_A_GRACE_PERIOD = 7;
+
     @Override
     public void apply(Situation situation, Draft draft) {
         for (Member member : situation.members().values()) {
@@ -325,8 +328,16 @@ public final class RetireRule implements Rule.Repair {
     private static List<Member> keepers(Shard shard, Situation situation) {
         return shard.filledSeats().stream()
                 .map(Removal::keeper)
-                .filter(member -> !situation.blocked(member))
+                .filter(member -> !situation.blocked(member) || mayGetRoomSoon(member, situation))
                 .toList();
+    }
+
+    /** A quota refuses the successor of a lost member until that member's pod has ended. No replica in sync must go for that. */
+    private static boolean mayGetRoomSoon(Member member, Situation situation) {
+        return situation
+                .refusalOfPod(member)
+                .filter(refusal -> refusal.times() < REFUSALS_IN_A_GRACE_PERIOD)
+                .isPresent();
     }
 
     private static void retireShard(Shard shard, Situation situation, Draft draft) {

@@ -74,7 +74,7 @@ final class AccessRules {
 
     /** Adds the user of {@code spec.password}. Call it after all lists. */
     void add(Password password, ClusterKey cluster) {
-        String before = listedIn.get(Password.USER);
+        String before = listedIn.get(AclUser.DEFAULT);
         if (before != null) {
             problems.add("spec.password is for the user 'default', but " + before
                     + " has that user, too; remove one of them");
@@ -87,7 +87,7 @@ final class AccessRules {
             return;
         }
         String field = password.secretRef().isPresent() ? "spec.password.secretRef" : "spec.password";
-        resolved.add(new AclUser(Password.USER, hashes(field, source), List.of(Password.RIGHTS)));
+        resolved.add(new AclUser(AclUser.DEFAULT, hashes(field, source), List.of(Password.RIGHTS)));
     }
 
     /** Returns one ACL user per declaration, in the order of the calls to {@code add}. */

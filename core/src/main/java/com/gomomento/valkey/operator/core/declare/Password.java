@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.declare;
 
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +22,6 @@ public record Password(Optional<UserDeclaration.SecretKey> secretRef, long grace
     /** The operator sets this annotation on a ValkeyCluster that has a generated password without {@code spec.password}. */
     public static final String IMPLIED = SpecResolver.RESERVED_PREFIX + "password";
 
-    static final String USER = "default";
-
     /**
      * The category {@code admin} has the commands that change roles, slots, users and directives, that fork or end the server, and that show the
      * replicas' password. Its commands that only look are allowed again. {@code SCRIPT DEBUG} forks, too. Every server from 8.0 on must know each name.
@@ -42,7 +41,7 @@ public record Password(Optional<UserDeclaration.SecretKey> secretRef, long grace
     public static boolean isRuledOut(ClusterDeclaration cluster, Catalog catalog) {
         return cluster.authentication().equals(Optional.of(Authentication.NONE))
                 || DeclaredUsers.listed(cluster, catalog).stream()
-                        .anyMatch(user -> user.username().equals(USER));
+                        .anyMatch(user -> user.username().equals(AclUser.DEFAULT));
     }
 
     /** Returns the name of the Secret in which the operator keeps a generated password. Users tend to call their own {@code {cluster}-password}. */
@@ -63,7 +62,7 @@ public record Password(Optional<UserDeclaration.SecretKey> secretRef, long grace
     /** Returns the user without its rights. As with {@code requirepass}, connections outlive their password, unless the user wants it to end at once. */
     UserDeclaration user(ClusterKey cluster) {
         return new UserDeclaration(
-                USER,
+                AclUser.DEFAULT,
                 List.of(),
                 List.of(),
                 List.of(source(cluster)),

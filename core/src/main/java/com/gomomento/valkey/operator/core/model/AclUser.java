@@ -12,6 +12,9 @@ import java.util.List;
  */
 public record AclUser(String username, List<String> passwordHashes, List<String> rules, Login login) {
 
+    /** The user that a connection is until it logs in. */
+    public static final String DEFAULT = "default";
+
     /** What a client needs to be a user. */
     public enum Login {
         /** One of the user's passwords, or a certificate with its name. */

@@ -63,7 +63,6 @@ public final class AccessFile {
                     + " -cluster|meet -cluster|replicate -cluster|reset -cluster|saveconfig"
                     + " -cluster|set-config-epoch -cluster|setslot";
 
-    private static final String DEFAULT_USER = "default";
     private static final Pattern BLANK_OR_CONTROL = Pattern.compile("[\\s\\p{Cntrl}]");
     private static final Pattern CONTROL_BUT_SPACE = Pattern.compile("[\\p{Cntrl}\\u2028\\u2029]");
     private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
@@ -111,9 +110,9 @@ public final class AccessFile {
         }
         lines.add(
                 internal(InternalUsers.REPLICATION, valid.stream().map(Credentials::replication), REPLICATION_RIGHTS));
-        if (clients.stream().noneMatch(line -> line.startsWith("user " + DEFAULT_USER + " "))) {
+        if (clients.stream().noneMatch(line -> line.startsWith("user " + AclUser.DEFAULT + " "))) {
             // Without this line the server would give the default user every right and no password.
-            lines.add("user " + DEFAULT_USER + " off");
+            lines.add("user " + AclUser.DEFAULT + " off");
         }
         lines.addAll(clients);
         return new AclFile(lines(lines), replication(credentials.replication()));
@@ -126,7 +125,7 @@ public final class AccessFile {
      */
     public static List<String> clients(List<AclUser> acl) {
         if (acl.isEmpty()) {
-            return List.of("user " + DEFAULT_USER + " on nopass ~* &* +@all");
+            return List.of("user " + AclUser.DEFAULT + " on nopass ~* &* +@all");
         }
         List<AclUser> users =
                 acl.stream().sorted(Comparator.comparing(AclUser::username)).toList();

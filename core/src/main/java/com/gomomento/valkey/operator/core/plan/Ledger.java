@@ -136,6 +136,12 @@ public record Ledger(
         return !refusals.isEmpty() || !pending.isEmpty() || memories.preventRest();
     }
 
+    /** True if the action of this key was refused, and its next try is not due yet. */
+    public boolean holdsBack(String key, Instant now) {
+        Refusal refusal = refusals.get(key);
+        return refusal != null && refusal.holdsAt(now);
+    }
+
     /** Returns this ledger with the results of the actions of its step. */
     public Ledger withResults(
             Map<String, Refusal> refused, Map<String, Instant> given, Map<NodeName, DirectivesAnswer> answered) {

@@ -344,7 +344,7 @@ public final class Planner {
         }
         SortedMap<String, Ledger.Refusal> unanswered = new TreeMap<>(ledger.refusals());
         unanswered.values().removeIf(Ledger.Refusal::definite);
-        return ledger.withResults(unanswered, ledger.pending(), ledger.directives());
+        return ledger.withRefusals(unanswered);
     }
 
     private static void apply(List<Rule> rules, SpecInForce inForce, Situation situation, Draft draft) {

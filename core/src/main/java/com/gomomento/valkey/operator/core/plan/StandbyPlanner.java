@@ -21,8 +21,8 @@ import com.gomomento.valkey.operator.core.port.Journal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -56,13 +56,13 @@ public final class StandbyPlanner {
             Optional<ClusterStatus> published,
             Ledger ledger,
             Instant now) {
-        Map<String, Instant> pending = new TreeMap<>(ledger.pending());
+        SortedMap<String, Instant> pending = new TreeMap<>(ledger.pending());
         if (observation.reports().keySet().stream()
                 .map(ValkeyAction.Failover::key)
                 .anyMatch(pending::containsKey)) {
             pending.put(FINISHING, now.plus(FINISHED));
         }
-        Ledger known = ledger.withResults(ledger.refusals(), pending, ledger.directives());
+        Ledger known = ledger.withPending(pending);
         Plan plan = FAILOVERS.plan(declaration, resolution, observation, published, known, now);
         // Only the lead knows whether a Service may be opened, because only the lead checks the users.
         List<Action> actions = plan.actions().stream()

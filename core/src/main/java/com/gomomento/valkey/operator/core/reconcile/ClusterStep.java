@@ -296,8 +296,7 @@ final class ClusterStep {
                 actions,
                 after);
         return new Outcome(
-                after.withResults(
-                        Refusals.next(after.refusals(), results, context.now()), after.pending(), after.directives()),
+                Refusals.noteIn(after, results, context.now()),
                 Results.requeue(results.values(), outcome.requeueAfter()),
                 false);
     }

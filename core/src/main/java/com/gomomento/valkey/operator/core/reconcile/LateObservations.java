@@ -48,7 +48,7 @@ final class LateObservations {
         }
         long waited = Duration.between(end.minus(PATIENCE), now).toMillis();
         return Optional.of(new Outcome(
-                ledger.withResults(ledger.refusals(), pending, ledger.directives()),
+                ledger.withPending(pending),
                 Duration.ofMillis(Math.clamp(waited, FIRST_PAUSE_MILLIS, LAST_PAUSE_MILLIS)),
                 false));
     }
@@ -60,7 +60,7 @@ final class LateObservations {
         }
         SortedMap<String, Instant> pending = new TreeMap<>(ledger.pending());
         pending.remove(KEY);
-        return ledger.withResults(ledger.refusals(), pending, ledger.directives());
+        return ledger.withPending(pending);
     }
 
     /** True if late answers leave nothing to plan: no server was heard, or the cluster looks healthy. A repair goes on if any server is heard. */

@@ -38,8 +38,8 @@ public final class AccessStep {
         AccessFacts facts = AccessFacts.of(kubernetes, cluster, reports, ledger.access());
         AccessFindings findings = new AccessFindings(context.key());
         ChangeGate gate = new ChangeGate(kubernetes, cluster);
-        GatedSecretWriter secrets = new GatedSecretWriter(
-                context, write -> kubernetes.write(declaration, write), gate, findings, ledger.refusals());
+        GatedSecretWriter secrets =
+                new GatedSecretWriter(context, write -> kubernetes.write(declaration, write), gate, findings, ledger);
         if (resolution instanceof Resolution.Unusable) {
             // Log alerts that were written for v0.6 match these words.
             SpecResolver.errorsOfV06(declaration, cluster.catalog())

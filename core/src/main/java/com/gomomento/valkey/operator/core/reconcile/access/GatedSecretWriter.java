@@ -9,7 +9,6 @@ import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
 import com.gomomento.valkey.operator.core.reconcile.step.Context;
 import com.gomomento.valkey.operator.core.reconcile.step.Refusals;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,7 +21,7 @@ final class GatedSecretWriter {
     private final Function<SecretWrite, ActionResult> apiServer;
     private final ChangeGate gate;
     private final AccessFindings findings;
-    private final Map<String, Ledger.Refusal> refusals;
+    private final Ledger ledger;
     private final SortedMap<String, ActionResult> results = new TreeMap<>();
 
     GatedSecretWriter(
@@ -30,12 +29,12 @@ final class GatedSecretWriter {
             Function<SecretWrite, ActionResult> apiServer,
             ChangeGate gate,
             AccessFindings findings,
-            Map<String, Ledger.Refusal> refusals) {
+            Ledger ledger) {
         this.context = context;
         this.apiServer = apiServer;
         this.gate = gate;
         this.findings = findings;
-        this.refusals = refusals;
+        this.ledger = ledger;
     }
 
     /** Writes a Secret, unless that was refused a moment ago. Returns true if it is written. */
@@ -47,7 +46,7 @@ final class GatedSecretWriter {
     }
 
     boolean isRefused(String key) {
-        return refusals.containsKey(key);
+        return ledger.refusals().containsKey(key);
     }
 
     /** Tells users why the last request with this key has failed, if it has. */
@@ -56,7 +55,7 @@ final class GatedSecretWriter {
     }
 
     Optional<String> refusal(String key) {
-        return Optional.ofNullable(refusals.get(key)).map(Ledger.Refusal::reason);
+        return Optional.ofNullable(ledger.refusals().get(key)).map(Ledger.Refusal::reason);
     }
 
     /** Like {@link #write(SecretWrite)}, for any request. {@code key} names it in messages, and {@code line} is logged if it is applied. */
@@ -67,8 +66,7 @@ final class GatedSecretWriter {
 
     /** Like {@link #write(String, Journal.Entry, Supplier)}, but a refusal does not go into the status. */
     boolean attempt(String key, Journal.Entry line, Supplier<ActionResult> request) {
-        Optional<Ledger.Refusal> refusal = Optional.ofNullable(refusals.get(key));
-        if (refusal.filter(last -> last.holdsAt(context.now())).isPresent() || !gate.isOpenOnFreshInputs()) {
+        if (ledger.holdsBack(key, context.now()) || !gate.isOpenOnFreshInputs()) {
             return false;
         }
         ActionResult result = request.get();
@@ -80,12 +78,7 @@ final class GatedSecretWriter {
     }
 
     /** Returns the ledger with the refusals of this step. */
-    Ledger noteIn(Ledger ledger) {
-        return results.isEmpty()
-                ? ledger
-                : ledger.withResults(
-                        Refusals.next(ledger.refusals(), results, context.now()),
-                        ledger.pending(),
-                        ledger.directives());
+    Ledger noteIn(Ledger next) {
+        return results.isEmpty() ? next : Refusals.noteIn(next, results, context.now());
     }
 }

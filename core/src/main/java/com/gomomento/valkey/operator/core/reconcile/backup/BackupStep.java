@@ -17,7 +17,6 @@ import com.gomomento.valkey.operator.core.reconcile.step.Context;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Runs the actions of {@link BackupPlanner}. They come last in a step, so that no repair waits for them. */
 public final class BackupStep {
@@ -38,10 +37,8 @@ public final class BackupStep {
             Ledger ledger) {
         Map<String, ActionResult> results = new LinkedHashMap<>();
         for (BackupAction action : actions) {
-            boolean waits = Optional.ofNullable(ledger.refusals().get(action.key()))
-                    .filter(refusal -> refusal.holdsAt(context.now()))
-                    .isPresent();
-            if (waits || (needsFreshInputs(action) && !gate.isOpenOnFreshCopies())) {
+            if (ledger.holdsBack(action.key(), context.now())
+                    || (needsFreshInputs(action) && !gate.isOpenOnFreshCopies())) {
                 continue;
             }
             ActionResult result = port.run(cluster, action);

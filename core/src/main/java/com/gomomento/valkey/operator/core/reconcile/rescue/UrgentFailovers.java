@@ -82,7 +82,7 @@ public final class UrgentFailovers {
         }
         SortedMap<String, Instant> pending = new TreeMap<>(ledger.pending());
         pending.putAll(more);
-        return ledger.withResults(ledger.refusals(), pending, ledger.directives());
+        return ledger.withPending(pending);
     }
 
     /**

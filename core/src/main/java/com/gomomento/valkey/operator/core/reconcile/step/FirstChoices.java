@@ -198,15 +198,13 @@ public final class FirstChoices {
 
     /** Sends a request, and reads the cluster again. Returns empty if the request was refused a moment ago, and is not sent. */
     private Optional<ActionResult> write(String key, Supplier<ActionResult> request) {
-        Ledger.Refusal refusal = ledger.refusals().get(key);
-        if (refusal != null && refusal.holdsAt(now)) {
+        if (ledger.holdsBack(key, now)) {
             return Optional.empty();
         }
         ClusterDeclaration owner = cluster.declaration();
         ActionResult result = request.get();
         ActionJournal.failure(owner.key(), key, result).ifPresent(journal::record);
-        ledger = ledger.withResults(
-                Refusals.next(ledger.refusals(), Map.of(key, result), now), ledger.pending(), ledger.directives());
+        ledger = Refusals.noteIn(ledger, Map.of(key, result), now);
         if (ActionJournal.error(result).isEmpty()
                 && kubernetes.refreshInputs(owner)
                 && kubernetes.observe(owner.key()) instanceof Present fresh

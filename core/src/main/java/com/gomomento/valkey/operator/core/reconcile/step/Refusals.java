@@ -37,7 +37,12 @@ public final class Refusals {
 
     private Refusals() {}
 
-    public static SortedMap<String, Ledger.Refusal> next(
+    /** Returns a ledger whose refusals follow from these results of actions, by their keys. */
+    public static Ledger noteIn(Ledger ledger, Map<String, ActionResult> results, Instant now) {
+        return ledger.withRefusals(next(ledger.refusals(), results, now));
+    }
+
+    static SortedMap<String, Ledger.Refusal> next(
             Map<String, Ledger.Refusal> before, Map<String, ActionResult> results, Instant now) {
         SortedMap<String, Ledger.Refusal> next = new TreeMap<>(before);
         // If an action was due and was not asked for again for a while, its cause is gone.

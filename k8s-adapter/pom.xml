@@ -12,7 +12,7 @@
 
   <artifactId>valkey-operator-k8s-adapter</artifactId>
   <name>Valkey Operator: k8s-adapter</name>
-  <description>Custom resources, watches, observer and executor. fabric8 supplies the configuration and HTTP. Knows no Valkey.</description>
+  <description>Custom resources, watches, observer and executor. fabric8 supplies the configuration, HTTP and the models of new objects. Knows no Valkey.</description>
 
   <dependencies>
     <dependency>
@@ -37,6 +37,10 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
       <groupId>com.cronutils</groupId>

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * tokens. It reads the mounted token again once a minute and after a 401.
  *
  * <p>Calls and watches are built here and not with fabric8's API, for two reasons: each gets a deadline that always
- * holds, and fabric8's model classes are never loaded.
+ * holds, and each answer is decoded within its {@link DecodeLimits}.
  *
  * <p>Calls are not retried here. The core observes the cluster again and plans again.
  */

@@ -13,8 +13,8 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Reads JSON into maps and lists, and writes it. Typed Kubernetes models or Jackson's data binding would use more
- * memory than all the objects they hold.
+ * Reads JSON into maps and lists, and writes it. Nothing is read into typed models, because only {@link JsonReader} keeps an
+ * object within its {@link DecodeLimits}.
  */
 public final class Json {
 

@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.kubernetes.objects;
 
+import io.fabric8.kubernetes.api.model.EnvVar;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Lets a replica load a full sync into the memory that its old data has just left.
@@ -14,8 +14,8 @@ public final class Allocator {
     private static final String OPTIONS = "lg_extent_max_active_fit:64";
 
     /** Valkey's own jemalloc reads the first name, and that of a Linux distribution reads the second. */
-    public static final List<Map<String, Object>> VARIABLES = List.of(
-            Map.of("name", "JE_MALLOC_CONF", "value", OPTIONS), Map.of("name", "MALLOC_CONF", "value", OPTIONS));
+    public static final List<EnvVar> VARIABLES =
+            List.of(PodParts.variable("JE_MALLOC_CONF", OPTIONS), PodParts.variable("MALLOC_CONF", OPTIONS));
 
     private Allocator() {}
 }

@@ -3,8 +3,9 @@ package com.gomomento.valkey.operator.kubernetes.objects;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import io.fabric8.kubernetes.api.model.DownwardAPIVolumeFile;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Keeps the server in a restored copy of a pod from starting. With a restored {@code nodes.conf}, it would have the node id of a member, and
@@ -20,9 +21,9 @@ final class CopyGuard {
 
     private static final String FILE = "not-a-restored-pod-";
 
-    static final List<Map<String, Object>> VARIABLES = List.of(
-            variable("POD_NAMESPACE", "metadata.namespace"),
-            variable("POD_RESTORE", "metadata.labels['" + RESTORED + "']"));
+    static final List<EnvVar> VARIABLES = List.of(
+            PodParts.fieldVariable("POD_NAMESPACE", "metadata.namespace"),
+            PodParts.fieldVariable("POD_RESTORE", "metadata.labels['" + RESTORED + "']"));
 
     static final List<String> ARGUMENTS =
             List.of("--include", ServerConfig.DIRECTIVES_DIR + "/" + FILE + "$(POD_NAMESPACE)$(POD_RESTORE)");
@@ -30,11 +31,7 @@ final class CopyGuard {
     private CopyGuard() {}
 
     /** Returns the file, as an item of the volume with the directives. It shows an annotation that no pod has. */
-    static Map<String, Object> file(ClusterKey cluster) {
-        return MoverPod.annotationFile(FILE + cluster.namespace(), Markers.PREFIX + "empty");
-    }
-
-    static Map<String, Object> variable(String name, String field) {
-        return Map.of("name", name, "valueFrom", Map.of("fieldRef", Map.of("fieldPath", field)));
+    static DownwardAPIVolumeFile file(ClusterKey cluster) {
+        return PodParts.annotationFile(FILE + cluster.namespace(), Markers.PREFIX + "empty");
     }
 }

@@ -5,9 +5,14 @@ import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.observe.AclFile;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.HTTPGetActionBuilder;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Builds the container of an exporter. It is a sidecar in Kubernetes' sense, so the kubelet restarts it, and never the server. */
 final class ExporterContainer {
@@ -19,15 +24,15 @@ final class ExporterContainer {
      * The exporter reads its password file again only when this path is called. The kubelet can do that whatever the NetworkPolicies
      * allow. The probe never restarts the exporter, because its pod would not be Ready meanwhile.
      */
-    private static final Map<String, Object> RELOAD = Map.of(
-            "httpGet",
-            Map.of("path", "/-/reload", "port", PORT),
-            "periodSeconds",
-            5,
-            "timeoutSeconds",
-            5,
-            "failureThreshold",
-            Integer.MAX_VALUE);
+    private static final Probe RELOAD = new ProbeBuilder()
+            .withHttpGet(new HTTPGetActionBuilder()
+                    .withPath("/-/reload")
+                    .withNewPort(PORT)
+                    .build())
+            .withPeriodSeconds(5)
+            .withTimeoutSeconds(5)
+            .withFailureThreshold(Integer.MAX_VALUE)
+            .build();
 
     private ExporterContainer() {}
 
@@ -36,41 +41,32 @@ final class ExporterContainer {
      *
      * @param logsIn whether the Secret that pods mount has its password file
      */
-    static void addTo(Map<String, Object> pod, ClusterSpec spec, Exporter exporter, boolean logsIn) {
-        pod.put("initContainers", List.of(container(exporter, spec, logsIn)));
+    static void addTo(PodSpecBuilder pod, ClusterSpec spec, Exporter exporter, boolean logsIn) {
+        ContainerBuilder container = PodParts.sidecar("exporter", exporter.image(), exporter.cpu(), exporter.memory())
+                .withEnv(environment(exporter, spec, logsIn))
+                .withPorts(PodParts.port("metrics", PORT))
+                // The server waits for this probe. So an exporter that can't run stops a rolling update at its first
+                // pod.
+                .withStartupProbe(PodParts.tcpProbe(PORT)
+                        .withPeriodSeconds(1)
+                        .withFailureThreshold(30)
+                        .build());
         if (spec.endpoint().tls().isPresent()) {
             String localName = ExporterLogins.localName(spec.endpoint(), spec.key());
-            pod.put("hostAliases", List.of(Map.of("ip", "127.0.0.1", "hostnames", List.of(localName))));
+            pod.addNewHostAlias().withIp("127.0.0.1").withHostnames(localName).endHostAlias();
+            container.addToVolumeMounts(PodTemplate.TLS_MOUNT);
         }
         if (logsIn) {
-            List<Object> volumes = new ArrayList<>((List<?>) pod.getOrDefault("volumes", List.of()));
-            String secret = Names.access(spec.key()).name();
-            volumes.add(
-                    Map.of("name", LOGIN_VOLUME, "secret", PodTemplate.secretKeys(secret, AclFile.EXPORTER_PASSWORDS)));
-            pod.put("volumes", volumes);
+            pod.addToVolumes(PodParts.secretVolume(LOGIN_VOLUME, Names.access(spec.key()), AclFile.EXPORTER_PASSWORDS));
+            container
+                    .addToVolumeMounts(PodParts.readOnly(LOGIN_VOLUME, LOGIN_DIR))
+                    .withLivenessProbe(RELOAD);
         }
+        pod.addToInitContainers(container.build());
     }
 
-    private static Map<String, Object> container(Exporter exporter, ClusterSpec spec, boolean logsIn) {
-        Map<String, Object> container =
-                PodTemplate.sidecar("exporter", exporter.image(), exporter.cpu(), exporter.memory());
-        container.put("env", environment(exporter, spec, logsIn));
-        container.put("ports", List.of(Map.of("name", "metrics", "containerPort", PORT)));
-        // The server waits for this probe. So an exporter that can't run stops a rolling update at its first pod.
-        container.put(
-                "startupProbe", Map.of("tcpSocket", Map.of("port", PORT), "periodSeconds", 1, "failureThreshold", 30));
-        List<Map<String, Object>> mounts = new ArrayList<>();
-        spec.endpoint().tls().ifPresent(_ -> mounts.add(PodTemplate.TLS_MOUNT));
-        if (logsIn) {
-            mounts.add(PodTemplate.readOnly(LOGIN_VOLUME, LOGIN_DIR));
-            container.put("livenessProbe", RELOAD);
-        }
-        container.put("volumeMounts", mounts);
-        return container;
-    }
-
-    private static List<Map<String, Object>> environment(Exporter exporter, ClusterSpec spec, boolean logsIn) {
-        List<Map<String, Object>> variables = new ArrayList<>(List.of(
+    private static List<EnvVar> environment(Exporter exporter, ClusterSpec spec, boolean logsIn) {
+        List<EnvVar> variables = new ArrayList<>(List.of(
                 variable("REDIS_ADDR", ExporterLogins.address(spec.endpoint(), spec.key())),
                 // Otherwise a caller of /scrape could name any server, and the exporter would send it the password.
                 variable("REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT", "true")));
@@ -91,7 +87,7 @@ final class ExporterContainer {
     }
 
     /** The kubelet would read a single dollar sign as the start of another variable. */
-    private static Map<String, Object> variable(String name, String value) {
-        return Map.of("name", name, "value", value.replace("$", "$$"));
+    private static EnvVar variable(String name, String value) {
+        return PodParts.variable(name, value.replace("$", "$$"));
     }
 }

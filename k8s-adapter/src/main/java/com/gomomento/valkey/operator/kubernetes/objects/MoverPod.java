@@ -7,19 +7,27 @@ import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.model.SecretText;
-import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.plan.Markers;
-import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.DownwardAPIVolumeSource;
+import io.fabric8.kubernetes.api.model.DownwardAPIVolumeSourceBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.Toleration;
+import io.fabric8.kubernetes.api.model.TolerationBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Builds the Pod of a mover. Like a member's, it passes PodSecurity {@code restricted}, and has its credentials in files only. Its task
@@ -46,7 +54,7 @@ public final class MoverPod {
     private static final long SMALL_BELOW_BYTES = 192L << 20;
 
     /** A mover has no data, and another one can start on a Kubernetes node that works. */
-    private static final int SECONDS_ON_LOST_NODE = 15;
+    private static final long SECONDS_ON_LOST_NODE = 15;
 
     private static final int GRACE_SECONDS = 15;
 
@@ -68,38 +76,38 @@ public final class MoverPod {
      * @param fixedIds if false, the platform has to choose user and group, as OpenShift does
      * @param avoids Kubernetes nodes that may be dead
      */
-    public static Map<String, Object> pod(
+    public static Pod pod(
             ClusterDeclaration owner,
             MoverTask task,
             String image,
             Map<String, String> environment,
-            Map<String, Object> resources,
+            ResourceRequirements resources,
             boolean fixedIds,
             List<String> avoids) {
         MoverUser user = task.job().user();
         MoverFiles files = new MoverFiles(owner, task);
         files.mount("tmp", "emptyDir", Map.of(), false);
-        String folder = files.mount(
-                "task",
-                "downwardAPI",
-                Map.of("items", List.of(annotationFile("task.json", TASK), annotationFile(CUT_OVER_FILE, CUT_OVER))),
-                true);
+        DownwardAPIVolumeSource taskFiles = new DownwardAPIVolumeSourceBuilder()
+                .withItems(PodParts.annotationFile("task.json", TASK), PodParts.annotationFile(CUT_OVER_FILE, CUT_OVER))
+                .build();
+        String folder = files.mount("task", "downwardAPI", Models.fields(taskFiles), true);
 
-        SortedMap<String, Object> spec = spec(owner, fixedIds);
-        // The zones of the servers do not apply, because a store's volume may be in another one.
-        spec.put("affinity", PodPlacement.affinityOfMover(avoids));
-        spec.put("volumes", files.volumes());
-        Map<String, Object> container = container(image, folder + "/task.json", resources, files);
-        if (!environment.isEmpty()) {
-            container.put(
-                    "env",
-                    new TreeMap<>(environment)
-                            .entrySet().stream()
-                                    .map(variable -> Map.of("name", variable.getKey(), "value", variable.getValue()))
-                                    .toList());
-        }
-        spec.put("containers", List.of(container));
-        store(task.job()).flatMap(Store::serviceAccountName).ifPresent(name -> spec.put("serviceAccountName", name));
+        ContainerBuilder container = PodParts.container(CONTAINER, image, resources)
+                .withCommand(
+                        "/opt/java/bin/java", "@/opt/valkey-operator/" + arguments(resources), folder + "/task.json")
+                .withTerminationMessagePolicy("FallbackToLogsOnError")
+                .addToAdditionalProperties("volumeMounts", files.mounts());
+        new TreeMap<>(environment).forEach((name, value) -> container.addToEnv(PodParts.variable(name, value)));
+        PodSpecBuilder spec = PodParts.spec(GRACE_SECONDS, owner.podOptions())
+                .withSecurityContext(PodParts.securityWithClaim(PodTemplate.ids(owner, fixedIds)))
+                // The zones of the servers do not apply, because a store's volume may be in another one.
+                .withAffinity(PodPlacement.affinityOfMover(avoids))
+                .withNodeSelector(owner.nodeSelector())
+                .withTolerations(whileNodeIs("not-ready"), whileNodeIs("unreachable"))
+                .addAllToTolerations(PodPlacement.tolerations(owner.tolerations()))
+                .withContainers(container.build())
+                .addToAdditionalProperties("volumes", files.volumes());
+        store(task.job()).flatMap(Store::serviceAccountName).ifPresent(spec::withServiceAccountName);
 
         Map<String, String> notes = new TreeMap<>(owner.moverAnnotations());
         notes.keySet().removeAll(owner.podAnnotations().keySet());
@@ -113,12 +121,8 @@ public final class MoverPod {
     }
 
     /** Returns a pod with this spec and the label of movers. It has the user's labels and annotations, and {@code notes} as further annotations. */
-    static Map<String, Object> around(
-            Map<String, Object> spec,
-            ClusterDeclaration owner,
-            ObjectName name,
-            String purpose,
-            Map<String, String> notes) {
+    static Pod around(
+            PodSpecBuilder spec, ClusterDeclaration owner, ObjectName name, String purpose, Map<String, String> notes) {
         SortedMap<String, String> labels = new TreeMap<>(owner.podOptions().labels());
         labels.putAll(Map.of(
                 Markers.APPLICATION, "valkey-mover", MOVER_OF, owner.key().name(), ResourceKind.MOVER_LABEL, purpose));
@@ -127,66 +131,43 @@ public final class MoverPod {
         SortedMap<String, String> annotations = new TreeMap<>(owner.podAnnotations());
         annotations.putAll(notes);
         Sidecars.optOut(owner, labels, annotations);
-        owner.conventions()
-                .usable()
-                .serviceAccount()
-                .ifPresent(account -> spec.putIfAbsent("serviceAccountName", account));
-
-        if (owner.podOptions().livenessFailures().isPresent()) {
-            spec.computeIfPresent("containers", (_, containers) -> withProbes((List<?>) containers));
+        if (!spec.hasServiceAccountName()) {
+            owner.conventions().usable().serviceAccount().ifPresent(spec::withServiceAccountName);
         }
-        Map<String, Object> pod = OwnedObjects.object(ResourceKind.MOVER, owner, name, Map.of("spec", spec));
-        return OwnedObjects.withMarks(pod, labels, annotations);
+        if (owner.podOptions().livenessFailures().isPresent()) {
+            // Users set livenessProbe if a policy demands probes.
+            // These pods have no port and end by themselves, so their probes never run.
+            Probe never = PodParts.tcpProbe(1)
+                    .withInitialDelaySeconds(Integer.MAX_VALUE)
+                    .build();
+            spec.editFirstContainer()
+                    .withLivenessProbe(never)
+                    .withReadinessProbe(never)
+                    .endContainer();
+        }
+        ObjectMetaBuilder metadata =
+                OwnedObjects.ownedBy(owner, name).withLabels(labels).withAnnotations(annotations);
+        return new PodBuilder()
+                .withMetadata(metadata.build())
+                .withSpec(spec.build())
+                .build();
     }
 
-    /** Adds probes that never run. Users set {@code livenessProbe} if a policy demands probes, but these pods have no port and end by themselves. */
-    private static List<Map<Object, Object>> withProbes(List<?> containers) {
-        Map<String, Object> never = Map.of("tcpSocket", Map.of("port", 1), "initialDelaySeconds", Integer.MAX_VALUE);
-        return containers.stream()
-                .map(container -> {
-                    Map<Object, Object> probed = new TreeMap<>((Map<?, ?>) container);
-                    probed.putAll(Map.of("livenessProbe", never, "readinessProbe", never));
-                    return probed;
-                })
-                .toList();
+    private static Toleration whileNodeIs(String taint) {
+        return new TolerationBuilder()
+                .withKey("node.kubernetes.io/" + taint)
+                .withOperator("Exists")
+                .withEffect("NoExecute")
+                .withTolerationSeconds(SECONDS_ON_LOST_NODE)
+                .build();
     }
 
-    private static SortedMap<String, Object> spec(ClusterDeclaration owner, boolean fixedIds) {
-        Stream<Toleration> lostNode = Stream.of("not-ready", "unreachable")
-                .map(taint -> new Toleration(
-                        Optional.of("node.kubernetes.io/" + taint),
-                        Optional.of("Exists"),
-                        Optional.empty(),
-                        Optional.of("NoExecute"),
-                        OptionalLong.of(SECONDS_ON_LOST_NODE)));
-
-        SortedMap<String, Object> spec = PodTemplate.baseSpec(GRACE_SECONDS);
-        spec.put("securityContext", PodTemplate.podSecurityWithClaim(PodTemplate.ids(owner, fixedIds)));
-        spec.put("nodeSelector", owner.nodeSelector());
-        spec.put("tolerations", PodTemplate.tolerations(Stream.concat(lostNode, owner.tolerations().stream())));
-        PodTemplate.addOptions(spec, owner.podOptions());
-        return spec;
-    }
-
-    private static Map<String, Object> container(
-            String image, String taskFile, Map<String, Object> resources, MoverFiles files) {
-        // Without a limit of its own, the mover gets that of a LimitRange, which may be small.
-        boolean small = new KubeObject(resources)
-                .at("limits")
-                .text("memory")
-                .flatMap(Quantity::parseBytes)
-                .filter(bytes -> bytes >= SMALL_BELOW_BYTES)
-                .isEmpty();
-        String arguments = small ? "small-mover.args" : "mover.args";
-        Map<String, Object> container = PodTemplate.container(CONTAINER, image, resources);
-        container.put("command", List.of("/opt/java/bin/java", "@/opt/valkey-operator/" + arguments, taskFile));
-        container.put("terminationMessagePolicy", "FallbackToLogsOnError");
-        container.put("volumeMounts", files.mounts());
-        return container;
-    }
-
-    static Map<String, Object> annotationFile(String path, String annotation) {
-        return Map.of("path", path, "fieldRef", Map.of("fieldPath", "metadata.annotations['" + annotation + "']"));
+    /** Returns the file with the JVM's options. Without a limit of its own, the mover gets that of a LimitRange, which may be small. */
+    private static String arguments(ResourceRequirements resources) {
+        long limit = Optional.ofNullable(resources.getLimits().get("memory"))
+                .flatMap(memory -> Quantity.parseBytes(memory.toString()))
+                .orElse(0L);
+        return limit < SMALL_BELOW_BYTES ? "small-mover.args" : "mover.args";
     }
 
     private static String sources(MoverTask task) {

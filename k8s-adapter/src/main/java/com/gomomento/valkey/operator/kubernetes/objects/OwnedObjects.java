@@ -19,6 +19,7 @@ import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -183,6 +184,22 @@ public final class OwnedObjects {
                 object(ResourceKind.NODE, owner, Names.member(owner.key(), member.name()), Map.of("spec", spec));
         metadata(node).put("labels", Markers.labels(owner.key(), member.shard()));
         return node;
+    }
+
+    /** Returns the metadata of a model that {@code owner} owns, with the common labels. */
+    static ObjectMetaBuilder ownedBy(ClusterDeclaration owner, ObjectName name) {
+        return new ObjectMetaBuilder()
+                .withName(name.name())
+                .withNamespace(name.namespace())
+                .withLabels(Markers.labels(owner.key()))
+                .addNewOwnerReference()
+                .withApiVersion(ValkeyKind.API_VERSION)
+                .withKind(ValkeyKind.CLUSTER.kind())
+                .withName(owner.key().name())
+                .withUid(owner.uid())
+                .withController(true)
+                .withBlockOwnerDeletion(true)
+                .endOwnerReference();
     }
 
     /** An object owned by {@code owner}, with the common labels and {@code content} beside its metadata. */

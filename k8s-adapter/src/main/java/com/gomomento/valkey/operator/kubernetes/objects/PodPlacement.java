@@ -7,20 +7,36 @@ import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.AffinityBuilder;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
+import io.fabric8.kubernetes.api.model.NodeAffinity;
+import io.fabric8.kubernetes.api.model.NodeAffinityBuilder;
+import io.fabric8.kubernetes.api.model.NodeSelector;
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
+import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
+import io.fabric8.kubernetes.api.model.NodeSelectorTermBuilder;
+import io.fabric8.kubernetes.api.model.PodAffinity;
+import io.fabric8.kubernetes.api.model.PodAffinityBuilder;
+import io.fabric8.kubernetes.api.model.PodAffinityTerm;
+import io.fabric8.kubernetes.api.model.PodAffinityTermBuilder;
+import io.fabric8.kubernetes.api.model.PreferredSchedulingTerm;
+import io.fabric8.kubernetes.api.model.Toleration;
+import io.fabric8.kubernetes.api.model.TolerationBuilder;
+import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
+import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
+import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Tells the scheduler where a member may run, and where it should. */
 final class PodPlacement {
 
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String HOST = "kubernetes.io/hostname";
-    private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
-    private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
     /** A copy of the same data counts as much against a Kubernetes node as twenty other members of the cluster. */
     private static final int SHARD_WEIGHT = 100;
@@ -32,161 +48,163 @@ final class PodPlacement {
      */
     private static final int PRIMARY_WEIGHT = 10;
 
+    /**
+     * Allows Kubernetes nodes that are tainted for ARM64. v0.6 set this too, and its users have no other way to reach such
+     * Kubernetes nodes.
+     */
+    private static final Toleration ARM64 = new TolerationBuilder()
+            .withKey("kubernetes.io/arch")
+            .withOperator("Equal")
+            .withValue("arm64")
+            .withEffect("NoSchedule")
+            .build();
+
     private PodPlacement() {}
+
+    /** Returns these tolerations, followed by {@link #ARM64}. */
+    static List<Toleration> tolerations(List<com.gomomento.valkey.operator.core.model.Toleration> wanted) {
+        List<Toleration> tolerations = new ArrayList<>();
+        for (var each : wanted) {
+            TolerationBuilder toleration = new TolerationBuilder();
+            each.key().ifPresent(toleration::withKey);
+            each.operator().ifPresent(toleration::withOperator);
+            each.value().ifPresent(toleration::withValue);
+            each.effect().ifPresent(toleration::withEffect);
+            each.tolerationSeconds().ifPresent(toleration::withTolerationSeconds);
+            tolerations.add(toleration.build());
+        }
+        tolerations.add(ARM64);
+        return tolerations;
+    }
 
     /**
      * Keeps members apart by anti-affinity, too, because the scheduler ignores all soft spread on Kubernetes nodes without a zone label.
      */
-    static Map<String, Object> affinity(ClusterKey key, CreateMember member) {
-        Placement placement = member.spec().placement();
-        // An old volume has fixed where its pod runs. A required rule about other pods could only keep its shard down.
-        boolean pinned = VolumePods.isOnOldVolume(member);
+    static Affinity affinity(ClusterKey key, CreateMember member) {
         SortedMap<String, String> primaries = Markers.selector(key);
         primaries.put(Markers.ROLE, "primary");
-        Map<String, Map<String, Object>> affinity = new TreeMap<>();
-        for (AffinityTerm.Kind kind : AffinityTerm.Kind.values()) {
-            List<Map<String, Object>> required = new ArrayList<>();
-            List<Map<String, Object>> preferred = new ArrayList<>();
-            placement.affinity().stream()
-                    .filter(term -> term.kind() == kind)
-                    .map(term -> kind != AffinityTerm.Kind.NODE && pinned ? preferred(term) : term)
-                    .forEach(term ->
-                            (term.weight() == AffinityTerm.REQUIRED ? required : preferred).add(term(term, member)));
-            if (kind == AffinityTerm.Kind.POD_ANTI) {
-                preferred.add(apart(SHARD_WEIGHT, counted(Markers.labels(key, member.shard()), member)));
-                preferred.add(apart(PRIMARY_WEIGHT, counted(primaries, member)));
-                preferred.add(apart(CLUSTER_WEIGHT, counted(Markers.selector(key), member)));
+        PodAffinity near = podTerms(member, AffinityTerm.Kind.POD);
+        PodAffinity far = podTerms(member, AffinityTerm.Kind.POD_ANTI);
+        return new AffinityBuilder()
+                .withNodeAffinity(machines(member.spec().placement(), member.avoids()))
+                .withPodAffinity(near.equals(new PodAffinity()) ? null : near)
+                .withNewPodAntiAffinity()
+                .withRequiredDuringSchedulingIgnoredDuringExecution(
+                        far.getRequiredDuringSchedulingIgnoredDuringExecution())
+                .withPreferredDuringSchedulingIgnoredDuringExecution(
+                        far.getPreferredDuringSchedulingIgnoredDuringExecution())
+                .addToPreferredDuringSchedulingIgnoredDuringExecution(
+                        weighted(SHARD_WEIGHT, pods(HOST, counted(Markers.labels(key, member.shard()), member))),
+                        weighted(PRIMARY_WEIGHT, pods(HOST, counted(primaries, member))),
+                        weighted(CLUSTER_WEIGHT, pods(HOST, counted(Markers.selector(key), member))))
+                .endPodAntiAffinity()
+                .build();
+    }
+
+    /** Returns the user's terms about other pods. Affinity and anti-affinity have the same two lists. */
+    private static PodAffinity podTerms(CreateMember member, AffinityTerm.Kind kind) {
+        PodAffinityBuilder terms = new PodAffinityBuilder();
+        for (AffinityTerm term : ofKind(member.spec().placement(), kind)) {
+            LabelSelectorBuilder selector = new LabelSelectorBuilder();
+            term.requirements()
+                    .forEach(wanted -> selector.addToMatchExpressions(
+                            new LabelSelectorRequirement(wanted.key(), wanted.operator(), wanted.values())));
+            PodAffinityTerm pods = pods(term.topologyKey(), selector.build());
+            if (term.weight() != AffinityTerm.REQUIRED) {
+                terms.addToPreferredDuringSchedulingIgnoredDuringExecution(weighted(term.weight(), pods));
+            } else if (VolumePods.isOnOldVolume(member)) {
+                // An old volume has fixed where its pod runs.
+                // A required rule about other pods could only keep its shard down.
+                terms.addToPreferredDuringSchedulingIgnoredDuringExecution(weighted(SHARD_WEIGHT, pods));
+            } else {
+                terms.addToRequiredDuringSchedulingIgnoredDuringExecution(pods);
             }
-            Map<String, Object> terms = new TreeMap<>(Map.of(REQUIRED, required, PREFERRED, preferred));
-            if (kind == AffinityTerm.Kind.NODE) {
-                List<Map<String, Object>> nodeTerms =
-                        required.isEmpty() ? List.of(machines(List.of(), member)) : required;
-                terms.put(REQUIRED, Map.of("nodeSelectorTerms", nodeTerms));
-            }
-            terms.values().removeIf(List.of()::equals);
-            affinity.put(kind.field(), terms);
         }
-        affinity.values().removeIf(Map::isEmpty);
-        return Map.copyOf(affinity);
+        return terms.build();
     }
 
-    private static AffinityTerm preferred(AffinityTerm term) {
-        return term.weight() == AffinityTerm.REQUIRED
-                ? new AffinityTerm(term.kind(), SHARD_WEIGHT, term.topologyKey(), term.requirements())
-                : term;
+    private static List<AffinityTerm> ofKind(Placement placement, AffinityTerm.Kind kind) {
+        return placement.affinity().stream().filter(term -> term.kind() == kind).toList();
     }
 
-    private static List<Map<String, Object>> expressions(AffinityTerm term) {
-        return term.requirements().stream()
-                .map(wanted -> expression(wanted.key(), wanted.operator(), wanted.values()))
-                .toList();
+    private static PodAffinityTerm pods(String topology, LabelSelector selector) {
+        return new PodAffinityTermBuilder()
+                .withTopologyKey(topology)
+                .withLabelSelector(selector)
+                .build();
     }
 
-    private static Map<String, Object> expression(String key, String operator, List<String> values) {
-        return Map.of("key", key, "operator", operator, "values", values);
-    }
-
-    private static Map<String, Object> term(AffinityTerm term, CreateMember member) {
-        List<Map<String, Object>> expressions = expressions(term);
-        Map<String, Object> selector = Map.of("matchExpressions", expressions);
-        boolean required = term.weight() == AffinityTerm.REQUIRED;
-        if (term.kind() == AffinityTerm.Kind.NODE) {
-            return required ? machines(expressions, member) : Map.of("weight", term.weight(), "preference", selector);
-        }
-        Map<String, Object> pods = Map.of("topologyKey", term.topologyKey(), "labelSelector", selector);
-        return required ? pods : Map.of("weight", term.weight(), "podAffinityTerm", pods);
+    private static WeightedPodAffinityTerm weighted(int weight, PodAffinityTerm pods) {
+        return new WeightedPodAffinityTerm(pods, weight);
     }
 
     /** A Kubernetes node has to meet only one required term, so each of the user's gets the operator's requirements, too. */
-    private static Map<String, Object> machines(List<Map<String, Object>> ofUser, CreateMember member) {
-        SortedMap<String, Object> term = new TreeMap<>();
-        List<Map<String, Object>> labels = new ArrayList<>(ofUser);
-        labels.addAll(requirements(member.spec().placement()));
-        term.put("matchExpressions", labels);
-        if (!member.avoids().isEmpty()) {
-            term.put("matchFields", noneOf(member.avoids()));
+    private static NodeAffinity machines(Placement placement, List<String> avoids) {
+        NodeAffinityBuilder affinity = new NodeAffinityBuilder();
+        List<NodeSelectorTerm> required = new ArrayList<>();
+        for (AffinityTerm term : ofKind(placement, AffinityTerm.Kind.NODE)) {
+            NodeSelectorTermBuilder ofUser = new NodeSelectorTermBuilder();
+            term.requirements()
+                    .forEach(wanted -> ofUser.addToMatchExpressions(
+                            new NodeSelectorRequirement(wanted.key(), wanted.operator(), wanted.values())));
+            if (term.weight() == AffinityTerm.REQUIRED) {
+                required.add(withOwnRequirements(ofUser, placement, avoids));
+            } else {
+                affinity.addToPreferredDuringSchedulingIgnoredDuringExecution(
+                        new PreferredSchedulingTerm(ofUser.build(), term.weight()));
+            }
         }
-        return term;
+        if (required.isEmpty()) {
+            required.add(withOwnRequirements(new NodeSelectorTermBuilder(), placement, avoids));
+        }
+        return affinity.withRequiredDuringSchedulingIgnoredDuringExecution(new NodeSelector(required))
+                .build();
     }
 
-    private static List<Map<String, Object>> requirements(Placement placement) {
-        List<Map<String, Object>> labels = new ArrayList<>();
+    private static NodeSelectorTerm withOwnRequirements(
+            NodeSelectorTermBuilder term, Placement placement, List<String> avoids) {
         if (!placement.zones().isEmpty()) {
-            labels.add(expression(ZONE, "In", placement.zones()));
+            term.addToMatchExpressions(new NodeSelectorRequirement(ZONE, "In", placement.zones()));
         }
-        labels.add(expression("kubernetes.io/os", "In", List.of("linux")));
-        return labels;
+        return term.addToMatchExpressions(new NodeSelectorRequirement("kubernetes.io/os", "In", List.of("linux")))
+                .withMatchFields(noneOf(avoids))
+                .build();
     }
 
     /** The pod that reads a volume needs no anti-affinity. It runs only where the server may run, because it binds a restored claim. */
-    static Map<String, Object> affinityOfReader(Placement placement) {
-        List<List<Map<String, Object>>> ofUser = placement.requiredOfMachines().isEmpty()
-                ? List.of(List.of())
-                : placement.requiredOfMachines().stream()
-                        .map(PodPlacement::expressions)
-                        .toList();
-        List<?> required = ofUser.stream()
-                .map(labels -> Map.of(
-                        "matchExpressions",
-                        Stream.concat(labels.stream(), requirements(placement).stream())
-                                .toList()))
-                .toList();
-        List<?> preferred = placement.affinity().stream()
-                .filter(term -> term.kind() == AffinityTerm.Kind.NODE && term.weight() != AffinityTerm.REQUIRED)
-                .map(term ->
-                        Map.of("weight", term.weight(), "preference", Map.of("matchExpressions", expressions(term))))
-                .toList();
-        Map<String, Object> terms =
-                new TreeMap<>(Map.of(REQUIRED, Map.of("nodeSelectorTerms", required), PREFERRED, preferred));
-        terms.values().removeIf(List.of()::equals);
-        return Map.of("nodeAffinity", terms);
+    static Affinity affinityOfReader(Placement placement) {
+        return new AffinityBuilder()
+                .withNodeAffinity(machines(placement, List.of()))
+                .build();
     }
 
     /** A mover only prefers other Kubernetes nodes than {@code avoids}, because the store's volume may be tied to one of them. */
-    static Map<String, Object> affinityOfMover(List<String> avoids) {
-        Map<String, Object> terms = new TreeMap<>(Map.of(
-                REQUIRED,
-                Map.of("nodeSelectorTerms", List.of(Map.of("matchExpressions", requirements(Placement.ANYWHERE))))));
-        if (!avoids.isEmpty()) {
-            terms.put(PREFERRED, List.of(Map.of("weight", 100, "preference", Map.of("matchFields", noneOf(avoids)))));
-        }
-        return Map.of("nodeAffinity", terms);
+    static Affinity affinityOfMover(List<String> avoids) {
+        Affinity anywhere = affinityOfReader(Placement.ANYWHERE);
+        return avoids.isEmpty() ? anywhere : awayFrom(avoids, 100, anywhere);
     }
 
-    static Map<String, Object> awayFrom(String machine, Map<String, Object> pod) {
-        Map<String, Object> term = Map.of("weight", 1, "preference", Map.of("matchFields", noneOf(List.of(machine))));
-        return adding(pod, List.of("spec", "affinity", "nodeAffinity", PREFERRED), term);
-    }
-
-    /** Returns a copy of an object with one more item in the list at this path. */
-    private static Map<String, Object> adding(Map<?, ?> object, List<String> path, Object item) {
-        Map<String, Object> copy = new TreeMap<>();
-        object.forEach((name, value) -> copy.put(name.toString(), value));
-        String name = path.getFirst();
-        if (path.size() > 1) {
-            copy.put(name, adding((Map<?, ?>) copy.getOrDefault(name, Map.of()), path.subList(1, path.size()), item));
-        } else {
-            List<Object> items = new ArrayList<>((List<?>) copy.getOrDefault(name, List.of()));
-            items.add(item);
-            copy.put(name, items);
-        }
-        return copy;
+    /** Returns a copy of an affinity that prefers other Kubernetes nodes than these. */
+    static Affinity awayFrom(List<String> machines, int weight, Affinity affinity) {
+        NodeSelectorTerm others =
+                new NodeSelectorTermBuilder().withMatchFields(noneOf(machines)).build();
+        return affinity.edit()
+                .editNodeAffinity()
+                .addToPreferredDuringSchedulingIgnoredDuringExecution(new PreferredSchedulingTerm(others, weight))
+                .endNodeAffinity()
+                .build();
     }
 
     /** Kubernetes allows one value in each requirement on a field. */
-    private static List<Map<String, Object>> noneOf(List<String> machines) {
+    private static List<NodeSelectorRequirement> noneOf(List<String> machines) {
         return machines.stream()
-                .map(machine -> expression("metadata.name", "NotIn", List.of(machine)))
+                .map(machine -> new NodeSelectorRequirement("metadata.name", "NotIn", List.of(machine)))
                 .toList();
-    }
-
-    private static Map<String, Object> apart(int weight, Map<String, Object> selector) {
-        return Map.of("weight", weight, "podAffinityTerm", Map.of("topologyKey", HOST, "labelSelector", selector));
     }
 
     /** The zones that a pod's spec requires, read back from its node affinity. */
     static List<String> zones(KubeObject spec) {
-        KubeObject affinity = spec.at("affinity", "nodeAffinity", REQUIRED);
+        KubeObject affinity = spec.at("affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution");
         return affinity.objects("nodeSelectorTerms").stream()
                 .flatMap(term -> term.objects("matchExpressions").stream())
                 .filter(expression -> expression.hasText("key", ZONE))
@@ -203,12 +221,12 @@ final class PodPlacement {
      * <p>The member being replaced is not counted. It still runs while its replacement is scheduled, so the replacement
      * may use its zone.
      */
-    static List<Map<String, Object>> spread(ClusterKey key, CreateMember member) {
-        Map<String, Object> cluster = counted(Markers.selector(key), member);
+    static List<TopologySpreadConstraint> spread(ClusterKey key, CreateMember member) {
+        LabelSelector cluster = counted(Markers.selector(key), member);
         SortedMap<String, String> labels = Markers.selector(key);
         labels.put(Markers.SHARD, Integer.toString(member.shard().index()));
-        Map<String, Object> shard = counted(labels, member);
-        List<Map<String, Object>> constraints = new ArrayList<>();
+        LabelSelector shard = counted(labels, member);
+        List<TopologySpreadConstraint> constraints = new ArrayList<>();
         switch (VolumePods.isOnOldVolume(member)
                 ? ZoneSpread.BEST_EFFORT
                 : member.spec().placement().zoneSpread()) {
@@ -223,28 +241,23 @@ final class PodPlacement {
     }
 
     /** Selects the pods with these labels, except the member that {@code member} replaces. */
-    private static Map<String, Object> counted(SortedMap<String, String> labels, CreateMember member) {
-        SortedMap<String, Object> selector = new TreeMap<>();
-        selector.put("matchLabels", labels);
+    private static LabelSelector counted(SortedMap<String, String> labels, CreateMember member) {
+        LabelSelectorBuilder selector = new LabelSelectorBuilder().withMatchLabels(labels);
         member.replaces()
-                .ifPresent(name -> selector.put(
-                        "matchExpressions", List.of(expression(Markers.NODE, "NotIn", List.of(name.value())))));
-        return selector;
+                .ifPresent(name -> selector.withMatchExpressions(
+                        new LabelSelectorRequirement(Markers.NODE, "NotIn", List.of(name.value()))));
+        return selector.build();
     }
 
-    private static Map<String, Object> constraint(
-            String topology, String whenUnsatisfiable, Map<String, Object> selector) {
-        return Map.of(
-                "maxSkew",
-                1,
-                "topologyKey",
-                topology,
-                "whenUnsatisfiable",
-                whenUnsatisfiable,
+    private static TopologySpreadConstraint constraint(
+            String topology, String whenUnsatisfiable, LabelSelector selector) {
+        return new TopologySpreadConstraintBuilder()
+                .withMaxSkew(1)
+                .withTopologyKey(topology)
+                .withWhenUnsatisfiable(whenUnsatisfiable)
                 // Ignore zones whose Kubernetes nodes are all tainted, because no member can run there.
-                "nodeTaintsPolicy",
-                "Honor",
-                "labelSelector",
-                selector);
+                .withNodeTaintsPolicy("Honor")
+                .withLabelSelector(selector)
+                .build();
     }
 }

@@ -4,12 +4,12 @@ import com.gomomento.valkey.operator.core.backup.MoverResources;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.model.Resources;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -95,12 +95,10 @@ public record PodSizes(List<Amount> cpu, List<Amount> memory) {
     }
 
     /** Returns the field {@code resources} of the container for the present try. */
-    public Map<String, Object> resources() {
+    public ResourceRequirements resources() {
         Amount cpuNow = cpu.getFirst();
         Amount memoryNow = memory.getFirst();
-        return Map.of(
-                "requests", PodTemplate.amounts(cpuNow.request(), memoryNow.request()),
-                "limits", PodTemplate.amounts(cpuNow.limit(), memoryNow.limit()));
+        return PodParts.resources(cpuNow.request(), cpuNow.limit(), memoryNow.request(), memoryNow.limit());
     }
 
     /**

@@ -2,22 +2,27 @@ package com.gomomento.valkey.operator.kubernetes.objects;
 
 import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.Sidecar;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Builds the containers for the sidecars of a ValkeyConfig. As with the exporter, the kubelet restarts them, and stops them once the server has ended. */
 final class SidecarContainers {
 
     /** A process of the server's user could open the server's files through {@code /proc}, so sidecars have another user. */
-    private static final int USER = 65532;
+    private static final long USER = 65532;
 
-    private static final List<Map<String, Object>> VARIABLES = List.of(
-            CopyGuard.variable("POD_NAME", "metadata.name"),
-            CopyGuard.variable("POD_NAMESPACE", "metadata.namespace"),
-            CopyGuard.variable("POD_IP", "status.podIP"));
+    private static final List<EnvVar> VARIABLES = List.of(
+            PodParts.fieldVariable("POD_NAME", "metadata.name"),
+            PodParts.fieldVariable("POD_NAMESPACE", "metadata.namespace"),
+            PodParts.fieldVariable("POD_IP", "status.podIP"));
 
     private SidecarContainers() {}
 
@@ -26,79 +31,55 @@ final class SidecarContainers {
      *
      * @param ids those of the server. If they are empty, the platform gives all containers the same user, so they must not see each other's processes
      */
-    static void addTo(Map<String, Object> pod, List<Sidecar> sidecars, Optional<PodIds> ids) {
-        if (sidecars.isEmpty()) {
-            return;
-        }
-        List<Object> containers = new ArrayList<>((List<?>) pod.getOrDefault("initContainers", List.of()));
-        List<Object> volumes = new ArrayList<>((List<?>) pod.getOrDefault("volumes", List.of()));
+    static void addTo(PodSpecBuilder pod, List<Sidecar> sidecars, Optional<PodIds> ids) {
         for (Sidecar sidecar : sidecars) {
-            List<Map<String, Object>> mounts = new ArrayList<>();
+            List<VolumeMount> mounts = new ArrayList<>();
             for (Sidecar.Mount mount : sidecar.mounts()) {
                 String name = "sidecar-" + sidecar.name() + "-" + mounts.size();
-                volumes.add(volume(name, mount));
-                mounts.add(Map.of(
-                        "name",
-                        name,
-                        "mountPath",
-                        mount.path(),
-                        "readOnly",
-                        mount.scratch().isEmpty()));
+                pod.addToVolumes(volume(name, mount));
+                mounts.add(new VolumeMountBuilder()
+                        .withName(name)
+                        .withMountPath(mount.path())
+                        .withReadOnly(mount.scratch().isEmpty())
+                        .build());
             }
-            containers.add(container(sidecar, mounts, ids));
+            pod.addToInitContainers(container(sidecar, mounts, ids)).withShareProcessNamespace(ids.isPresent());
         }
-        pod.put("initContainers", containers);
-        pod.put("volumes", volumes);
-        pod.put("shareProcessNamespace", ids.isPresent());
     }
 
-    private static Map<String, Object> container(
-            Sidecar sidecar, List<Map<String, Object>> mounts, Optional<PodIds> ids) {
-        Map<String, Object> container =
-                PodTemplate.sidecar(sidecar.name(), sidecar.image(), sidecar.cpu(), sidecar.memory());
-        container.put("command", sidecar.command());
-        container.put("args", sidecar.args());
-        List<Map<String, Object>> variables = new ArrayList<>(VARIABLES);
-        sidecar.env().forEach(variable -> variables.add(Map.of("name", variable.name(), "value", variable.value())));
-        container.put("env", variables);
-        container.put(
-                "ports",
-                sidecar.ports().stream()
-                        .map(port -> Map.of("name", port.name(), "containerPort", port.number()))
-                        .toList());
-        container.put("volumeMounts", mounts);
-        if (ids.isPresent()) {
-            Map<String, Object> security = new TreeMap<>(PodTemplate.containerSecurity());
-            security.put("runAsUser", ids.get().runAsUser() == USER ? USER - 1 : USER);
-            container.put("securityContext", security);
-        }
-        return container;
+    private static Container container(Sidecar sidecar, List<VolumeMount> mounts, Optional<PodIds> ids) {
+        ContainerBuilder container = PodParts.sidecar(sidecar.name(), sidecar.image(), sidecar.cpu(), sidecar.memory())
+                .withCommand(sidecar.command())
+                .withArgs(sidecar.args())
+                .withEnv(VARIABLES)
+                .withVolumeMounts(mounts);
+        sidecar.env().forEach(variable -> container.addToEnv(PodParts.variable(variable.name(), variable.value())));
+        sidecar.ports().forEach(port -> container.addToPorts(PodParts.port(port.name(), port.number())));
+        ids.ifPresent(server -> container
+                .editSecurityContext()
+                .withRunAsUser(server.runAsUser() == USER ? USER - 1 : USER)
+                .endSecurityContext());
+        return container.build();
     }
 
     /** ConfigMaps and Secrets are optional, because the kubelet starts no container of a pod while one of its volumes is missing. */
-    private static Map<String, Object> volume(String name, Sidecar.Mount mount) {
+    private static Volume volume(String name, Sidecar.Mount mount) {
         if (mount.configMap().isPresent()) {
-            return Map.of(
-                    "name", name, "configMap", Map.of("name", mount.configMap().get(), "optional", true));
+            return PodParts.volume(name)
+                    .withNewConfigMap()
+                    .withName(mount.configMap().get())
+                    .withOptional(true)
+                    .endConfigMap()
+                    .build();
         }
         if (mount.secret().isPresent()) {
-            return Map.of(
-                    "name",
-                    name,
-                    "secret",
-                    Map.of(
-                            "secretName",
-                            mount.secret().get(),
-                            "optional",
-                            true,
-                            "defaultMode",
-                            PodTemplate.READABLE_BY_GROUP));
+            return PodParts.volume(name)
+                    .withSecret(PodParts.secret(mount.secret().get())
+                            .withOptional(true)
+                            .build())
+                    .build();
         }
         // A full folder in memory refuses writes. For a full folder on disk, the kubelet would evict the pod.
-        return Map.of(
-                "name",
-                name,
-                "emptyDir",
-                Map.of("medium", "Memory", "sizeLimit", mount.scratch().orElseThrow()));
+        return PodParts.folderInMemory(name, mount.scratch().orElseThrow());
     }
 }

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.kubernetes.objects;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Quantity;
-import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
@@ -11,7 +10,12 @@ import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.SyncPoint;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
-import java.util.ArrayList;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,24 +54,16 @@ public final class VolumePods {
      */
     public record Mount(String claim, Optional<String> preparer) {}
 
-    /** Gives the spec of a member's pod its claim in place of the empty folder. */
-    static void addTo(Map<String, Object> spec, CreateMember member, Mount mount, Optional<PodIds> ids) {
-        List<Object> volumes = new ArrayList<>((List<?>) spec.getOrDefault("volumes", List.of()));
-        volumes.replaceAll(volume ->
-                volume instanceof Map<?, ?> map && DATA.equals(map.get("name")) ? data(mount.claim()) : volume);
-        mount.preparer().ifPresent(image -> {
-            Map<String, Object> file = MoverPod.annotationFile(START, Start.ANNOTATION);
-            volumes.add(Map.of("name", START, "downwardAPI", Map.of("items", List.of(file))));
-            volumes.add(Map.of("name", LOAD, "emptyDir", Map.of("medium", "Memory", "sizeLimit", "2Mi")));
-            List<Object> containers = new ArrayList<>((List<?>) spec.getOrDefault("initContainers", List.of()));
-            // Before all sidecars, so that the scheduler does not add their resources to its own.
-            containers.addFirst(preparer(member, image));
-            spec.put("initContainers", containers);
-        });
-        spec.put("volumes", volumes);
-        // The last server on this volume may have had another user.
-        // So the kubelet must make its few files writable for the group at each start.
-        spec.put("securityContext", PodTemplate.podSecurity(ids));
+    /** Gives the pod of a member on an old volume the init container that prepares the volume. */
+    static void addPreparer(PodSpecBuilder spec, CreateMember member, String image) {
+        Volume start = PodParts.volume(START)
+                .withNewDownwardAPI()
+                .withItems(PodParts.annotationFile(START, Start.ANNOTATION))
+                .endDownwardAPI()
+                .build();
+        spec.addToVolumes(start, PodParts.folderInMemory(LOAD, "2Mi"));
+        // Before all sidecars, so that the scheduler does not add their resources to its own.
+        spec.addToInitContainers(0, preparer(member, image));
     }
 
     /** Returns the further arguments of a server. One that starts on an old volume reads the ACL file that the init container has made. */
@@ -76,8 +72,8 @@ public final class VolumePods {
     }
 
     /** Returns the further mounts that {@link #serverArguments} need. */
-    static List<Map<String, Object>> serverMounts(CreateMember member) {
-        return isOnOldVolume(member) ? List.of(PodTemplate.readOnly(LOAD, LOAD_DIR)) : List.of();
+    static List<VolumeMount> serverMounts(CreateMember member) {
+        return isOnOldVolume(member) ? List.of(PodParts.readOnly(LOAD, LOAD_DIR)) : List.of();
     }
 
     public static boolean isOnOldVolume(CreateMember member) {
@@ -89,7 +85,7 @@ public final class VolumePods {
      * pod also keeps its QoS class. If it asked for more, a quota would count that for the whole life of the pod, and leave too little for the other
      * servers.
      */
-    private static Map<String, Object> preparer(CreateMember member, String image) {
+    private static Container preparer(CreateMember member, String image) {
         Resources server = member.spec().server().resources();
         return container(
                 PREPARE,
@@ -101,10 +97,10 @@ public final class VolumePods {
                         USERS_FOR_LOAD),
                 PodTemplate.resources(server, atLeast(LEAST_MEMORY, server.memory())),
                 List.of(
-                        Map.of("name", DATA, "mountPath", ServerConfig.DATA_DIR),
-                        PodTemplate.readOnly(START, START_DIR),
+                        PodParts.writable(DATA, ServerConfig.DATA_DIR),
+                        PodParts.readOnly(START, START_DIR),
                         PodTemplate.ACCESS_MOUNT,
-                        Map.of("name", LOAD, "mountPath", LOAD_DIR)));
+                        PodParts.writable(LOAD, LOAD_DIR)));
     }
 
     private static String atLeast(String least, String amount) {
@@ -121,50 +117,59 @@ public final class VolumePods {
      * @param resources from {@link PodSizes}
      * @param fixedIds if false, the platform has to choose user and group, as OpenShift does
      */
-    public static Map<String, Object> reader(
+    public static Pod reader(
             ClusterDeclaration owner,
             VolumeAction.Read read,
             String image,
-            Map<String, Object> resources,
+            ResourceRequirements resources,
             boolean fixedIds) {
         String claim = read.volume().name();
-        Map<String, Object> spec = PodTemplate.baseSpec(READER_GRACE_SECONDS);
-        spec.put("securityContext", PodTemplate.podSecurityWithClaim(PodTemplate.ids(owner, fixedIds)));
-        spec.put("affinity", PodPlacement.affinityOfReader(read.placement()));
-        PodTemplate.place(spec, read.placement());
-        PodTemplate.addOptions(spec, owner.podOptions());
+        Volume data = VolumeReader.isTrial(claim)
+                ? PodParts.volume(DATA)
+                        .withNewEmptyDir()
+                        .withNewSizeLimit("1Mi")
+                        .endEmptyDir()
+                        .build()
+                : data(claim);
         // Only the container's mount is read-only. After a power cut, the file system has to replay its journal.
-        spec.put(
-                "volumes",
-                List.of(
-                        VolumeReader.isTrial(claim)
-                                ? Map.of("name", DATA, "emptyDir", Map.of("sizeLimit", "1Mi"))
-                                : data(claim)));
-        Map<String, Object> mount = PodTemplate.readOnly(DATA, ServerConfig.DATA_DIR);
+        VolumeMount mount = PodParts.readOnly(DATA, ServerConfig.DATA_DIR);
         List<String> point =
                 SyncPoint.of(read.volume()).map(SyncPoint::text).stream().toList();
-        spec.put("containers", List.of(container(READ, image, point, resources, List.of(mount))));
+        PodSpecBuilder spec = PodParts.spec(READER_GRACE_SECONDS, owner.podOptions())
+                .withSecurityContext(PodParts.securityWithClaim(PodTemplate.ids(owner, fixedIds)))
+                .withAffinity(PodPlacement.affinityOfReader(read.placement()))
+                .withNodeSelector(read.placement().nodeSelector())
+                .withTolerations(PodPlacement.tolerations(read.placement().tolerations()))
+                .withVolumes(data)
+                .withContainers(container(READ, image, point, resources, List.of(mount)));
         return MoverPod.around(spec, owner, Names.volumeReader(owner.key(), claim), PURPOSE, Map.of());
     }
 
-    private static Map<String, Object> data(String claim) {
-        return Map.of("name", DATA, "persistentVolumeClaim", Map.of("claimName", claim));
+    static Volume data(String claim) {
+        return PodParts.volume(DATA)
+                .withNewPersistentVolumeClaim()
+                .withClaimName(claim)
+                .endPersistentVolumeClaim()
+                .build();
     }
 
     /** The container has the name of the program's command. */
-    private static Map<String, Object> container(
+    private static Container container(
             String name,
             String image,
             List<String> arguments,
-            Map<String, Object> resources,
-            List<Map<String, Object>> mounts) {
-        List<String> command = new ArrayList<>(List.of(
-                "/opt/java/bin/java", "@/opt/valkey-operator/volume.args", name, ServerConfig.DATA_DIR, RESULT_FILE));
-        command.addAll(arguments);
-        Map<String, Object> container = PodTemplate.container(name, image, resources);
-        container.put("command", command);
-        container.put("terminationMessagePolicy", "FallbackToLogsOnError");
-        container.put("volumeMounts", mounts);
-        return container;
+            ResourceRequirements resources,
+            List<VolumeMount> mounts) {
+        return PodParts.container(name, image, resources)
+                .withCommand(
+                        "/opt/java/bin/java",
+                        "@/opt/valkey-operator/volume.args",
+                        name,
+                        ServerConfig.DATA_DIR,
+                        RESULT_FILE)
+                .addAllToCommand(arguments)
+                .withTerminationMessagePolicy("FallbackToLogsOnError")
+                .withVolumeMounts(mounts)
+                .build();
     }
 }

@@ -17,6 +17,7 @@ import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
@@ -198,8 +199,7 @@ public final class KubernetesActions {
         if (writer.belongsToAnother(ResourceKind.POD, name, pod.uid(), owner)) {
             return OwnedWriter.foreign(ResourceKind.POD, name);
         }
-        Map<String, Object> resources = PodTemplate.resources(pod.cpu(), pod.memory());
-        return writer.resize(name, pod.version(), Map.of("name", PodTemplate.CONTAINER, "resources", resources));
+        return writer.resize(name, pod.version(), Models.fields(PodTemplate.resized(pod.cpu(), pod.memory())));
     }
 
     private ActionResult writeRecordStatus(ClusterDeclaration owner, WriteRecordStatus node) {

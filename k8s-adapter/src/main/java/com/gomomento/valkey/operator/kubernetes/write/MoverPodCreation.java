@@ -2,11 +2,13 @@ package com.gomomento.valkey.operator.kubernetes.write;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.PodSizes;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
-import java.util.Map;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.Optional;
 
 /** Creates a pod without a server, which is a mover or the reader of a volume, in a form that its namespace accepts. */
@@ -15,7 +17,7 @@ final class MoverPodCreation {
     private MoverPodCreation() {}
 
     interface Template {
-        Map<String, Object> pod(ClusterDeclaration owner, Map<String, Object> resources, boolean fixedIds);
+        Pod pod(ClusterDeclaration owner, ResourceRequirements resources, boolean fixedIds);
     }
 
     /** Tries one size after the other. Only a refusal leads to another try, because after any other answer the pod may exist. */
@@ -30,7 +32,7 @@ final class MoverPodCreation {
                                 ResourceKind.MOVER,
                                 cluster,
                                 name,
-                                template.pod(cluster, sizes.resources(), fixedIds))));
+                                Models.fields(template.pod(cluster, sizes.resources(), fixedIds)))));
         ActionResult result = creation.asResult(_ -> new ActionResult.AlreadyDone());
         Optional<PodSizes> others =
                 result instanceof ActionResult.Rejected(String words) ? sizes.after(words) : Optional.empty();

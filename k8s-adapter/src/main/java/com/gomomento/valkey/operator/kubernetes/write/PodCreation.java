@@ -5,13 +5,14 @@ import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.PodTemplate;
 import com.gomomento.valkey.operator.kubernetes.objects.VolumePods;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
-import java.util.Map;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -42,12 +43,13 @@ final class PodCreation {
         }
         ObjectName name = Names.member(owner.key(), member.name());
         return withAllowedIds(owner, fixedIds -> {
-            Map<String, Object> pod = PodTemplate.pod(owner, member, mount, fixedIds, logsIn);
+            Pod pod = PodTemplate.pod(owner, member, mount, fixedIds, logsIn);
             return writer.create(
                     ResourceKind.POD,
                     owner,
                     name,
-                    avoided.map(machine -> PodTemplate.awayFrom(machine, pod)).orElse(pod));
+                    Models.fields(avoided.map(machine -> PodTemplate.awayFrom(machine, pod))
+                            .orElse(pod)));
         });
     }
 

@@ -8,6 +8,8 @@ import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,14 +24,14 @@ class MoverPodTest {
         Store store = new Store(new Store.Volume("backups"), Optional.empty());
         MoverTask.Job job = new MoverTask.Restore(
                 store, Optional.empty(), Optional.empty(), List.of(), SlotSet.EMPTY, MoverTask.Extent.LIST);
-        return new KubeObject(MoverPod.pod(
+        return new KubeObject(Models.fields(MoverPod.pod(
                 owner,
                 new MoverTask("token", job, Optional.empty(), Optional.empty()),
                 "image",
                 environment,
-                Map.of(),
+                new ResourceRequirements(),
                 true,
-                List.of()));
+                List.of())));
     }
 
     @Test

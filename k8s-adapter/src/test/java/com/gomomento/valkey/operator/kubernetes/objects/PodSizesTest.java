@@ -7,8 +7,8 @@ import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -43,8 +43,7 @@ class PodSizesTest {
     void besideServersWithoutResourcesTheLimitRangeChoosesLast() {
         PodSizes sizes = mover(new Resources(Resources.NONE, Resources.NONE, 0), MoverResources.NONE);
 
-        assertThat(sizes.after("denied").orElseThrow().resources())
-                .isEqualTo(Map.of("requests", Map.of(), "limits", Map.of()));
+        assertThat(sizes.after("denied").orElseThrow().resources()).isEqualTo(new ResourceRequirements());
     }
 
     @Test

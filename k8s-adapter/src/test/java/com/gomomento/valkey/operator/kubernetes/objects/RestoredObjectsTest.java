@@ -18,6 +18,7 @@ import com.gomomento.valkey.operator.kubernetes.Fixtures;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.resource.BackupEncoder;
 import java.io.IOException;
@@ -75,7 +76,8 @@ class RestoredObjectsTest {
 
     @Test
     void aPodTellsWhereItWasMadeAndWhetherVeleroStillFillsIt() throws IOException {
-        Map<String, Object> pod = PodTemplate.pod(CLUSTER, Fixtures.member(Placement.ANYWHERE, Map.of()));
+        Map<String, Object> pod =
+                Models.fields(PodTemplate.pod(CLUSTER, Fixtures.member(Placement.ANYWHERE, Map.of())));
 
         assertThat(leftover(ResourceKind.POD, restored(pod, Map.of())))
                 .contains(pod(Leftover.Phase.PENDING, Leftover.Source.UNKNOWN));
@@ -98,7 +100,9 @@ class RestoredObjectsTest {
                 Map.of("sidecar.istio.io/inject", "true", "team", "common"));
         ClusterDeclaration cluster = CLUSTER.withConventions(new Conventions(common, Optional.of("valkey")));
         KubeObject pod = new KubeObject(NewObjectMetadata.on(
-                ObjectRef.Kind.POD, cluster, PodTemplate.pod(cluster, Fixtures.member(Placement.ANYWHERE, Map.of()))));
+                ObjectRef.Kind.POD,
+                cluster,
+                Models.fields(PodTemplate.pod(cluster, Fixtures.member(Placement.ANYWHERE, Map.of())))));
 
         assertThat(pod.metadata().texts("labels"))
                 .containsEntry("istio.io/dataplane-mode", "ambient")

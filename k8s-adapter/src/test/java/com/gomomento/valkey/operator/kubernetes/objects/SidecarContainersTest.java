@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.model.Sidecar;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.kubernetes.Fixtures;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +42,8 @@ class SidecarContainersTest {
                 plain.template(),
                 plain.aclFile());
         VolumePods.Mount old = new VolumePods.Mount("claim", Optional.of("operator:1"));
-        return new KubeObject(PodTemplate.pod(Fixtures.declaration(), member, Optional.of(old), fixedIds, true))
+        return new KubeObject(Models.fields(
+                        PodTemplate.pod(Fixtures.declaration(), member, Optional.of(old), fixedIds, true)))
                 .at("spec");
     }
 
@@ -60,8 +62,10 @@ class SidecarContainersTest {
                         "volumeMounts",
                         List.of(Map.of("name", "sidecar-proxy-0", "mountPath", "/login", "readOnly", true)));
         assertThat(proxy.at("securityContext").fields())
-                .containsAllEntriesOf(PodTemplate.containerSecurity())
-                .containsEntry("runAsUser", 65532);
+                .containsEntry("allowPrivilegeEscalation", false)
+                .containsEntry("readOnlyRootFilesystem", true)
+                .containsEntry("capabilities", Map.of("drop", List.of("ALL")))
+                .containsEntry("runAsUser", 65532L);
     }
 
     /** With the server's user, a sidecar could read the server's Secrets through /proc. */

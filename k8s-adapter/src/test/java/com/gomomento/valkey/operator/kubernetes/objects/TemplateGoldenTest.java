@@ -12,6 +12,8 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.kubernetes.Fixtures;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -111,6 +113,10 @@ class TemplateGoldenTest {
         budget.put("spec", spec);
 
         assertThat(MirrorEntries.budget(new KubeObject(budget)).minAvailable()).isEmpty();
+    }
+
+    private static void assertGolden(String file, HasMetadata object) throws IOException {
+        assertGolden(file, Models.fields(object));
     }
 
     private static void assertGolden(String file, Map<String, Object> object) throws IOException {

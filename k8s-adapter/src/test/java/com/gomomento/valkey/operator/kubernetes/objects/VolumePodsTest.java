@@ -23,7 +23,10 @@ import com.gomomento.valkey.operator.kubernetes.Fixtures;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -49,7 +52,7 @@ class VolumePodsTest {
 
     @Test
     void aMemberOnAnOldVolumePreparesItWithinItsOwnResources() {
-        KubeObject pod = new KubeObject(member());
+        KubeObject pod = new KubeObject(Models.fields(member()));
 
         KubeObject prepare = PodReader.container(pod.at("spec"), "initContainers", "prepare");
         assertThat(String.join(" ", prepare.words("command")))
@@ -63,6 +66,8 @@ class VolumePodsTest {
         assertThat(pod.at("spec", "securityContext").text("fsGroupChangePolicy"))
                 .as("the files of an earlier user become writable at each start")
                 .isEmpty();
+        assertThat(pod.at("spec").objects("volumes").getLast().at("emptyDir").fields())
+                .isEqualTo(Map.of("medium", "Memory", "sizeLimit", "2Mi"));
         assertThat(VolumeClaimManifests.mountedBy(pod)).contains(CLAIM);
     }
 
@@ -136,7 +141,7 @@ class VolumePodsTest {
                         Fixtures.declaration(),
                         new VolumeAction.Read(volume, Placement.ANYWHERE),
                         "operator",
-                        Map.of(),
+                        new ResourceRequirements(),
                         true),
                 status));
         assertThat(seen.mover()).isEmpty();
@@ -162,19 +167,19 @@ class VolumePodsTest {
 
         assertThat(PodPlacement.spread(key, usual).toString()).contains("DoNotSchedule");
         assertThat(PodPlacement.spread(key, old).toString()).doesNotContain("DoNotSchedule");
-        assertThat(PodPlacement.affinity(key, usual).get("podAntiAffinity"))
+        assertThat(Models.fields(PodPlacement.affinity(key, usual)).get("podAntiAffinity"))
                 .asString()
                 .contains("required");
-        assertThat(PodPlacement.affinity(key, old).get("podAntiAffinity"))
+        assertThat(Models.fields(PodPlacement.affinity(key, old)).get("podAntiAffinity"))
                 .asString()
                 .contains("team")
                 .doesNotContain("required");
-        assertThat(PodPlacement.affinity(key, old).get("nodeAffinity"))
+        assertThat(Models.fields(PodPlacement.affinity(key, old)).get("nodeAffinity"))
                 .asString()
                 .contains("required", "zone-a");
     }
 
-    private static Map<String, Object> member() {
+    private static Pod member() {
         return PodTemplate.pod(
                 Fixtures.declaration(),
                 Fixtures.member(Placement.ANYWHERE, Map.of()).on(new MemberVolume.Old(START, Storage.Fsync.ALWAYS)),
@@ -183,7 +188,8 @@ class VolumePodsTest {
                 true);
     }
 
-    private static KubeObject with(Map<String, Object> pod, String status) throws IOException {
+    private static KubeObject with(Pod model, String status) throws IOException {
+        Map<String, Object> pod = Models.fields(model);
         OwnedObjects.metadata(pod).putAll(Map.of("uid", "u", "resourceVersion", "1"));
         pod.put("status", Json.read(status.getBytes(StandardCharsets.UTF_8)));
         return new KubeObject(pod);

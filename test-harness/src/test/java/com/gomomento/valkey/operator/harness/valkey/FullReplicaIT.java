@@ -19,8 +19,7 @@ class FullReplicaIT extends RealServers {
     @ParameterizedTest
     @EnumSource
     void anotherFullSyncUsesTheMemoryOfTheOldData(Release release) throws IOException {
-        Allocator.VARIABLES.forEach(variable ->
-                servers.withVariable(String.valueOf(variable.get("name")), String.valueOf(variable.get("value"))));
+        Allocator.VARIABLES.forEach(variable -> servers.withVariable(variable.getName(), variable.getValue()));
         List<ValkeyServer> members = servers.standalone()
                 .with("enable-debug-command yes")
                 .with("rdbcompression no")

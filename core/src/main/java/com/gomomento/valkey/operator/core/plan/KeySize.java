@@ -70,7 +70,13 @@ public record KeySize(int slot, int database, String name, long bytes, long elem
         return bytes >= MIB ? (bytes + MIB / 2) / MIB + " MiB" : Math.ceilDiv(bytes, KIB) + " KiB";
     }
 
-    /** Names the key in a message. {@link MoveHarm#key} reads this form. */
+    /** Returns this key as a message shows it: with the size of {@link #amount}, and without its elements. */
+    KeySize rounded() {
+        long shown = bytes >= MIB ? (bytes + MIB / 2) / MIB * MIB : Math.ceilDiv(bytes, KIB) * KIB;
+        return new KeySize(slot, database, name, shown, 0);
+    }
+
+    /** Names the key in a message. */
     @Override
     public String toString() {
         return String.format(Locale.ROOT, "key \"%s\" (%s, slot %d, database %d)", name, amount(bytes), slot, database);

@@ -298,8 +298,14 @@ public record Ledger(
      * @param definite true if the action surely had no effect; false if it may have had one
      * @param times how often in a row, 1 or more
      * @param retryAt the action is not tried again before this time
+     * @param harm what a move of slots has done to clients
      */
-    public record Refusal(String reason, boolean definite, int times, Instant retryAt) {
+    public record Refusal(String reason, boolean definite, int times, Instant retryAt, Optional<MoveHarm> harm) {
+        /** Creates the refusal of an action that has done no harm. */
+        public Refusal(String reason, boolean definite, int times, Instant retryAt) {
+            this(reason, definite, times, retryAt, Optional.empty());
+        }
+
         /** True if the next try is not due yet. */
         public boolean holdsAt(Instant now) {
             return retryAt.isAfter(now);

@@ -1,6 +1,8 @@
 package com.gomomento.valkey.operator.core.port;
 
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.plan.MoveHarm;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** The result of one action. */
@@ -45,11 +47,22 @@ public sealed interface ActionResult {
      * No answer came, so the action may or may not have been done. Observe again to find out.
      *
      * @param reason what happened, without any credential
+     * @param harm what a move of slots has done to clients before it broke off
      */
-    record Unknown(String reason) implements ActionResult {
+    record Unknown(String reason, Optional<MoveHarm> harm) implements ActionResult {
         /** Refuses a blank reason. */
         public Unknown {
             Check.notBlank("reason", reason);
+        }
+
+        /** Creates the result of an action that is not known to have done harm. */
+        public Unknown(String reason) {
+            this(reason, Optional.empty());
+        }
+
+        /** Creates the result of a move that has harmed clients. */
+        public Unknown(MoveHarm harm) {
+            this(harm.sentence(), Optional.of(harm));
         }
     }
 }

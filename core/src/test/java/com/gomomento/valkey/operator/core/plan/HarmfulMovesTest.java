@@ -40,16 +40,17 @@ class HarmfulMovesTest {
         node.annotations = Optional.of(all);
     }
 
-    private void refuse(String reason) {
-        Ledger.Refusal refusal = new Ledger.Refusal(reason, false, 1, scene.now.plusSeconds(2));
+    private void refuse(MoveHarm harm) {
+        Ledger.Refusal refusal =
+                new Ledger.Refusal(harm.sentence(), false, 1, scene.now.plusSeconds(2), Optional.of(harm));
         scene.ledger = scene.planAndRemember()
                 .ledger()
                 .withResults(Map.of(MoveSlots.keysFrom(source.name) + target.name, refusal), Map.of(), Map.of());
     }
 
     /** The move fails, the next step notes that on the pods, and then the operator is restarted. Returns the plan of that step. */
-    private Plan fails(String reason) {
-        refuse(reason);
+    private Plan fails(MoveHarm harm) {
+        refuse(harm);
         Plan plan = scene.plan();
         List<MarkPod> notes = actions(plan, MarkPod.class).stream()
                 .filter(mark -> mark.annotations().containsKey(MoveHarm.ANNOTATION))
@@ -107,11 +108,11 @@ class HarmfulMovesTest {
 
     @Test
     void missingKeysAreToldAsALossAndStopTheResharding() {
-        String missing = MoveHarm.missing(3, 40, source.name, target.name);
-        assertThat(fails(missing).status().loss().orElseThrow()).contains(missing);
+        MoveHarm missing = MoveHarm.missing(3, 40, source.name, target.name);
+        assertThat(fails(missing).status().loss().orElseThrow()).contains(missing.sentence());
         Plan later = after(86_400);
         assertThat(actions(later, MoveSlots.class)).isEmpty();
-        assertThat(later.status().message()).contains("resharding has stopped, because " + missing);
+        assertThat(later.status().message()).contains("resharding has stopped, because " + missing.sentence());
         scene.nodes.forEach(node -> node.annotations = Optional.empty());
         assertThat(heldAfter(0)).isEmpty();
     }

@@ -95,18 +95,26 @@ class MoveCheckTest {
     }
 
     @Test
-    void anyNameIsShownShortAndPrintableAndIsReadBack() {
+    void anyNameIsShownShortAndPrintableAndIsHandedOver() {
         Random lot = new Random(1);
         for (int round = 0; round < 500; round++) {
             StringBuilder bytes = new StringBuilder();
             lot.ints(lot.nextInt(100), 0, 256).forEach(each -> bytes.append((char) each));
             KeySize key = new KeySize(7, 3, KeySize.printable(bytes.toString()), 9 * MIB, 0);
             assertThat(key.name()).matches("[ -~&&[^\"]]{0,195}");
-            assertThat(MoveHarm.key(MoveHarm.blocked(key, A, Duration.ofSeconds(4), "IOERR")))
+            assertThat(MoveHarm.blocked(key, A, Duration.ofSeconds(4), "IOERR").key())
                     .contains(key);
-            assertThat(MoveHarm.isHarm(
-                            check(5, MoveLimits.NONE.withCpu(1)).refusal(key).orElseThrow()))
-                    .isFalse();
+            assertThat(check(5, MoveLimits.NONE.withCpu(1)).refusal(key)).isPresent();
         }
+    }
+
+    /** The pods keep no elements. With them, an operator would judge keys in another way after its restart than before. */
+    @Test
+    void aHarmHasTheKeyAsItsSentenceShowsIt() {
+        KeySize key = new KeySize(7, 3, "k", 9 * MIB - 5, 1000);
+        MoveHarm harm = MoveHarm.blocked(key, A, Duration.ofSeconds(4), "IOERR");
+        assertThat(harm.sentence())
+                .isEqualTo("key \"k\" (9 MiB, slot 7, database 3) blocked " + A + " for 4.0 s: IOERR");
+        assertThat(harm.key()).contains(new KeySize(7, 3, "k", 9 * MIB, 0));
     }
 }

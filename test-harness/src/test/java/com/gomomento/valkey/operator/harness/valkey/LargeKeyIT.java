@@ -165,9 +165,11 @@ class LargeKeyIT extends RealServers {
         source().call("DEL", "{b}small");
         source().call(write, KEY, "1");
         try (SlowProxy proxy = new SlowProxy(target(), servers.freeAddress(1), "RESTORE-ASKING", SlowProxy.NEVER)) {
-            String reason = ((ActionResult.Unknown) runThrough(proxy)).reason();
-            assertThat(MoveHarm.isHarm(reason)).as(reason).isTrue();
-            assertThat(MoveHarm.key(reason).isPresent()).as(reason).isEqualTo(blamed);
+            ActionResult.Unknown result = (ActionResult.Unknown) runThrough(proxy);
+            assertThat(result.harm()).as(result.reason()).isPresent();
+            assertThat(result.harm().flatMap(MoveHarm::key).isPresent())
+                    .as(result.reason())
+                    .isEqualTo(blamed);
         }
     }
 
@@ -181,7 +183,8 @@ class LargeKeyIT extends RealServers {
         try (SlowProxy proxy = new SlowProxy(target(), servers.freeAddress(1), "RESTORE-ASKING", SlowProxy.NEVER)) {
             result = runThrough(proxy);
         }
-        KeySize key = MoveHarm.key(((ActionResult.Unknown) result).reason()).orElseThrow();
+        KeySize key =
+                ((ActionResult.Unknown) result).harm().flatMap(MoveHarm::key).orElseThrow();
         cluster.awaitAll("healthy nodes", node -> node.clusterOk());
         source().call("CONFIG", "RESETSTAT");
         rejected(settle(MoveLimits.NONE.withHarmful(key)), SHOWN, "is not repeated");

@@ -60,8 +60,8 @@ final class MigratedKeys {
         sent.computeIfAbsent(database, _ -> new TreeMap<>()).merge(slot, (long) keys, Long::sum);
     }
 
-    /** Returns a sentence if keys are missing on the target without a reason. */
-    Optional<String> loss(SlotKeys onTarget) throws NoAnswer, Stopped {
+    /** Returns the harm if keys are missing on the target without a reason. */
+    Optional<MoveHarm> loss(SlotKeys onTarget) throws NoAnswer, Stopped {
         long all = 0;
         long missing = 0;
         for (Map.Entry<Integer, SortedMap<Integer, Long>> database : sent.entrySet()) {

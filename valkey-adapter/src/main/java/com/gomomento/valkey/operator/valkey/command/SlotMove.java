@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.plan.KeySize;
 import com.gomomento.valkey.operator.core.plan.MoveCheck;
+import com.gomomento.valkey.operator.core.plan.MoveHarm;
 import com.gomomento.valkey.operator.core.plan.MoveLimits;
 import com.gomomento.valkey.operator.valkey.command.ValkeyCommands.Seen;
 import com.gomomento.valkey.operator.valkey.wire.NoAnswer;
@@ -84,8 +85,21 @@ final class SlotMove {
 
         private static final long serialVersionUID = 1L;
 
+        private final transient Optional<MoveHarm> harm;
+
         Stopped(String sentence) {
             super(sentence);
+            this.harm = Optional.empty();
+        }
+
+        Stopped(MoveHarm harm) {
+            super(harm.sentence());
+            this.harm = Optional.of(harm);
+        }
+
+        /** What the move has done to clients, if it was stopped for that. */
+        Optional<MoveHarm> harm() {
+            return harm;
         }
 
         /** The reason for people, without credentials. */
@@ -224,7 +238,7 @@ final class SlotMove {
                 }
             }
         }
-        Optional<String> loss = arrivals.loss(onTarget);
+        Optional<MoveHarm> loss = arrivals.loss(onTarget);
         if (loss.isPresent()) {
             throw new Stopped(loss.get());
         }

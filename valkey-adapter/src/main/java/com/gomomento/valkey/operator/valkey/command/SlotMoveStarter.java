@@ -124,7 +124,7 @@ final class SlotMoveStarter {
         } catch (NoAnswer e) {
             return new Unknown(e.sentence());
         } catch (SlotMove.Stopped e) {
-            return move.begun() ? new Unknown(e.sentence()) : new Rejected(e.sentence());
+            return move.begun() ? new Unknown(e.sentence(), e.harm()) : new Rejected(e.sentence());
         }
         if (move.advanced()) {
             return new Applied();

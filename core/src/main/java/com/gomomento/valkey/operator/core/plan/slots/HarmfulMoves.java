@@ -58,8 +58,8 @@ final class HarmfulMoves {
         }
         for (Member source : situation.members().values()) {
             unnoted(source, situation).ifPresent(note -> {
-                if (note.lost()) {
-                    draft.losses().noteData(note.sentence());
+                if (note.harm().lost()) {
+                    draft.losses().noteData(note.harm().sentence());
                 }
                 for (Member mate : situation.shardOf(source).standing()) {
                     mate.pod()
@@ -83,7 +83,7 @@ final class HarmfulMoves {
                 slots,
                 MoveSlots.Method.KEY_BY_KEY,
                 inForce(source, situation)
-                        .flatMap(HarmNote::key)
+                        .flatMap(note -> note.harm().key())
                         .map(limits::withHarmful)
                         .orElse(limits));
     }
@@ -98,7 +98,7 @@ final class HarmfulMoves {
             draft.because(
                     Reason.Kind.REFUSED,
                     "no keys leave " + source.name() + " before " + then.truncatedTo(ChronoUnit.SECONDS) + ", because "
-                            + note.orElseThrow().sentence());
+                            + note.orElseThrow().harm().sentence());
             draft.wakeBy(then);
         });
         return due.isPresent();
@@ -106,10 +106,11 @@ final class HarmfulMoves {
 
     /** Tells users if no further slot may leave this member's shard, and returns whether that is so. */
     static boolean hasStopped(Member source, Situation situation, Draft draft) {
-        Optional<HarmNote> loss = latest(source, situation).filter(HarmNote::lost);
+        Optional<HarmNote> loss =
+                latest(source, situation).filter(note -> note.harm().lost());
         loss.ifPresent(note -> draft.because(
                 Reason.Kind.BLOCKED,
-                "resharding has stopped, because " + note.sentence()
+                "resharding has stopped, because " + note.harm().sentence()
                         + "; read the logs of both servers, then remove the annotation " + MoveHarm.ANNOTATION
                         + " from the pods to go on"));
         return loss.isPresent();
@@ -136,7 +137,7 @@ final class HarmfulMoves {
         return situation.ledger().refusals().entrySet().stream()
                 .filter(refusal -> refusal.getKey().startsWith(key))
                 .map(Map.Entry::getValue)
-                .filter(refusal -> MoveHarm.isHarm(refusal.reason()))
+                .filter(refusal -> refusal.harm().isPresent())
                 .max(Comparator.comparing(Ledger.Refusal::retryAt))
                 .flatMap(refusal -> next(refusal, noted(source, situation), situation));
     }
@@ -151,7 +152,7 @@ final class HarmfulMoves {
                 + noted.filter(note -> note.retryAt().plus(RECENT).isAfter(at))
                         .map(HarmNote::count)
                         .orElse(0);
-        return Optional.of(HarmNote.of(at, count, limits(situation), refusal.reason()));
+        return refusal.harm().map(harm -> new HarmNote(at, count, limits(situation), harm));
     }
 
     /**

@@ -74,7 +74,7 @@ public final class ActionJournal {
     public static Optional<String> error(ActionResult result) {
         return switch (result) {
             case ActionResult.Rejected(String reason) -> Optional.of(reason);
-            case ActionResult.Unknown(String reason) -> Optional.of(reason);
+            case ActionResult.Unknown(String reason, var _) -> Optional.of(reason);
             case ActionResult.Applied _, ActionResult.AlreadyDone _, ActionResult.Told _ -> Optional.empty();
         };
     }

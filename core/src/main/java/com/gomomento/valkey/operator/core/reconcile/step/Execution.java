@@ -235,7 +235,7 @@ public final class Execution {
                         "reason",
                         reason);
             case ActionResult.Rejected(String reason) -> warn(action, reason);
-            case ActionResult.Unknown(String reason) -> {
+            case ActionResult.Unknown(String reason, var _) -> {
                 if (action instanceof ValkeyAction.Failover) {
                     ActionJournal.entry(context.key(), action).ifPresent(context.journal()::record);
                 }

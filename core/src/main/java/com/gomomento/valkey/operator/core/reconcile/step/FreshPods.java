@@ -26,7 +26,7 @@ record FreshPods(KubernetesPort kubernetes, ClusterDeclaration cluster) {
         String unconfirmed = "the API server has not confirmed that pod " + pod.name() + " stays: ";
         return switch (refresh(pod)) {
             case ActionResult.Rejected(String reason) -> Optional.of(unconfirmed + reason);
-            case ActionResult.Unknown(String reason) -> Optional.of(unconfirmed + reason);
+            case ActionResult.Unknown(String reason, var _) -> Optional.of(unconfirmed + reason);
             case ActionResult.Applied _, ActionResult.AlreadyDone _, ActionResult.Told _ ->
                 stays(pod) ? Optional.empty() : Optional.of("pod " + pod.name() + " is being deleted");
         };

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.MoveHarm;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,14 +61,15 @@ public final class Refusals {
                 case ActionResult.AlreadyDone ignored -> next.remove(key);
                 case ActionResult.Rejected(String reason) ->
                     next.put(key, new Ledger.Refusal(reason, true, times, now.plus(afterRefusal(times))));
-                case ActionResult.Unknown(String reason) ->
+                case ActionResult.Unknown(String reason, Optional<MoveHarm> harm) ->
                     next.put(
                             key,
                             new Ledger.Refusal(
                                     reason,
                                     false,
                                     times,
-                                    now.plus(RETRY_UNKNOWN.multipliedBy(1L << Math.min(times - 1, MAX_DOUBLINGS)))));
+                                    now.plus(RETRY_UNKNOWN.multipliedBy(1L << Math.min(times - 1, MAX_DOUBLINGS))),
+                                    harm));
             }
         });
         return next;

@@ -102,9 +102,9 @@ final class SlotMover {
         }
         for (int batch = 0; batch < BATCHES_A_CALL && !rest.isEmpty(); batch++) {
             SlotSet some = rest.first(SLOTS_AT_A_TIME);
-            Optional<String> trouble = move(some, given, action.node());
+            Optional<ActionResult.Unknown> trouble = move(some, given, action.node());
             if (trouble.isPresent()) {
-                return begun ? new ActionResult.Unknown(trouble.get()) : new ActionResult.Rejected(trouble.get());
+                return trouble.get();
             }
             rest = rest.minus(some);
         }
@@ -121,20 +121,20 @@ final class SlotMover {
     }
 
     /** Moves some slots. Returns the problem that stopped the move, or empty. */
-    private Optional<String> move(SlotSet slots, SlotSet given, NodeName name) {
+    private Optional<ActionResult.Unknown> move(SlotSet slots, SlotSet given, NodeName name) {
         SlotSet moving = slots.minus(given);
         SlotSet importing = moving.minus(open(target, source.id(), false));
         SlotSet migrating = moving.minus(open(source, target.id(), true));
         begun = true;
         return each(importing, slot -> target.setSlotImporting(slot, source.id()))
                 .or(() -> each(migrating, slot -> source.setSlotMigrating(slot, target.id())))
-                .or(() -> block(slots, name))
-                .or(() -> drain(slots))
-                .or(() -> give(slots, moving));
+                .map(ActionResult.Unknown::new)
+                .or(() -> block(slots, name).map(ActionResult.Unknown::new))
+                .or(() -> drain(slots).or(() -> give(slots, moving)).map(ActionResult.Unknown::new));
     }
 
     /** A large key that the check has let through blocks the source. Returns what the real adapter then says. */
-    private Optional<String> block(SlotSet slots, NodeName name) {
+    private Optional<MoveHarm> block(SlotSet slots, NodeName name) {
         Optional<KeySize> large = LargeKeys.of(source).stream()
                 .filter(key -> slots.contains(key.slot()))
                 .findFirst();

@@ -1,4 +1,4 @@
-"""Runs the real clients of test-harness/clients against the cluster of load.py."""
+"""Runs the real clients of test-harness/clients/writers against the cluster of load.py."""
 import contextlib
 import itertools
 import os
@@ -18,7 +18,7 @@ LIMIT_SECONDS = 100
 
 def writers(folder, host, port, key):
     """The command of each library, with its defaults and tuned. The key may have the fields {library} and {settings}."""
-    python = [f"{folder}/python/bin/python", f"{REPOSITORY}/test-harness/clients/writer.py"]
+    python = [f"{folder}/python/bin/python", f"{REPOSITORY}/test-harness/clients/writers/writer.py"]
     java = [os.environ["JAVA_HOME"] + "/bin/java", "-XX:TieredStopAtLevel=1", "-cp", f"{folder}/java/*:{folder}/java"]
     programs = {"glide": python, "valkey-py": python, "lettuce": java + ["LettuceWriter"], "go-redis": [f"{folder}/go-redis"]}
     return {f"{library}, {settings}": program + [library, settings, host, str(port), key.format(library=library, settings=settings)]

@@ -5,7 +5,7 @@ ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 # shellcheck source=/dev/null # checked with ./dev
 . "$ROOT/test-harness/local/lib/all.sh"
 
-mapfile -t releases < <(grep -hE '^(valkey|redis)==' "$ROOT"/test-harness/{clients,queues}/requirements.txt)
+mapfile -t releases < <(grep -hE '^(valkey|redis)==' "$ROOT"/test-harness/clients/{writers,queues}/requirements.txt)
 folder=$CACHE/python-clients
 if [ "$(cat "$folder/releases" 2>/dev/null)" != "${releases[*]}" ]; then
     python3 -c 'import pip' 2>/dev/null || install_packages python3-pip

@@ -18,9 +18,9 @@ ensure_prometheus() {
     step_done
 }
 
-# build_monitor NAME PACKAGE: of the Go module test-harness/monitoring/NAME.
+# build_monitor NAME PACKAGE: of the Go module test-harness/local/monitoring/NAME.
 build_monitor() {
-    build_go_program "$ROOT/test-harness/monitoring/$1" "$2" "$MONITORS/$1"
+    build_go_program "$ROOT/test-harness/local/monitoring/$1" "$2" "$MONITORS/$1"
 }
 
 # start_monitoring: kube-state-metrics gets only the rights that are shipped for it.
@@ -30,7 +30,7 @@ start_monitoring() {
     kube_apply "$ROOT/deploy/monitoring/rights.yaml"
     (umask 077 && kube config view --raw --flatten -o json |
         jq '.users[].user.as = "system:serviceaccount:kube-system:kube-state-metrics"' >"$kubeconfig")
-    cp "$ROOT"/deploy/monitoring/{rules,kube-state-metrics}.yaml "$ROOT/test-harness/monitoring/prometheus.yaml" "$STATE"
+    cp "$ROOT"/deploy/monitoring/{rules,kube-state-metrics}.yaml "$ROOT/test-harness/local/monitoring/prometheus.yaml" "$STATE"
     start_monitor kube-state-metrics "$MONITORS/kube-state-metrics" --kubeconfig="$kubeconfig" --resources=deployments \
         --host=127.0.0.1 --port=9080 --telemetry-host=127.0.0.1 --telemetry-port=9081 \
         --custom-resource-state-config-file="$STATE/kube-state-metrics.yaml"
@@ -62,5 +62,5 @@ command_alerts() {
 
 test_rules() {
     ensure_prometheus
-    "$MONITORS/debian/usr/bin/promtool" test rules "$ROOT/test-harness/monitoring/rules-test.yaml"
+    "$MONITORS/debian/usr/bin/promtool" test rules "$ROOT/test-harness/release/rules-test.yaml"
 }

@@ -197,14 +197,14 @@ command_test_part() {
         quick)
             # The compiler and the unit tests of a module use one core.
             maven verify --threads 1C -DexcludedGroups=long,fresh
-            "$ROOT/test-harness/canary/check.sh"
+            "$ROOT/test-harness/src/canary/check.sh"
             ;;
         # With "sim short", the next three are the tier quick in pieces. Some unit tests wait, so there are more threads than cores.
         format) maven -q spotless:check ;;
         modules) maven verify --threads 1.5C -pl '!test-harness' -Dspotless.check.skip -DskipSimulatorTests -DexcludedGroups=long,fresh ;;
         harness)
             "${MAVEN_BUILT[@]}" -pl test-harness -DskipUnitTests -DskipHarnessTests=false surefire:test
-            "$ROOT/test-harness/canary/check.sh"
+            "$ROOT/test-harness/src/canary/check.sh"
             ;;
         sim) test_sim "${1:-all}" ;;
         api) test_api ;;

@@ -1,6 +1,6 @@
 package com.gomomento.valkey.operator.core.directive;
 
-/** Every directive that the supported releases list. The rows are printed by {@code test-harness/directives/table.py}. */
+/** Every directive that the supported releases list. The rows are printed by {@code core/tools/directive_table.py}. */
 final class DirectiveTable {
 
     /** Name, first and last release, when it can be set, type, and its words or bounds. */

@@ -77,7 +77,8 @@ final class RealClients implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(
                         "python3",
                         "-B",
-                        root.resolve("test-harness/examples/week_probe.py").toString(),
+                        root.resolve("test-harness/clients/probes/week_probe.py")
+                                .toString(),
                         library,
                         way)
                 .redirectErrorStream(true)

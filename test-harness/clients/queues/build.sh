@@ -1,11 +1,11 @@
 #!/bin/bash
 # Fetches the job queues' libraries, unless they are in the cache. The last line that it prints is their folder.
 set -euo pipefail
-ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
 # shellcheck source=/dev/null # checked with ./dev
 . "$ROOT/test-harness/local/lib/all.sh"
 
-cd "$ROOT/test-harness/queues"
+cd "$ROOT/test-harness/clients/queues"
 folder=$CACHE/queues
 sources=$(cat build.sh requirements.txt package*.json - <<<"$NODE_PACKAGE" | sha256sum)
 if [ "$(cat "$folder/sources" 2>/dev/null)" != "$sources" ]; then

@@ -1,12 +1,12 @@
 #!/bin/bash
 # Builds the probes with the blocks of examples/clients and examples/queues. The last line that it prints is their folder.
 set -euo pipefail
-ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
 # shellcheck source=/dev/null # checked with ./dev
 . "$ROOT/test-harness/local/lib/all.sh"
 
-clients=$("$ROOT/test-harness/clients/build.sh" | tail -1)
-"$ROOT/test-harness/queues/build.sh" >/dev/null
+clients=$("$ROOT/test-harness/clients/writers/build.sh" | tail -1)
+"$ROOT/test-harness/clients/queues/build.sh" >/dev/null
 folder=$CACHE/examples
 ensure_jdk25
 ensure_go
@@ -14,7 +14,7 @@ step "Examples"
 mkdir -p "$folder"
 cd "$folder"
 rm -f ./*.{go,java,mjs,py}
-cp "$ROOT"/examples/{clients,queues}/*.* "$ROOT"/test-harness/examples/*.* .
+cp "$ROOT"/examples/{clients,queues}/*.* "$ROOT"/test-harness/clients/probes/*.* .
 
 libraries=$(cat build.sh package*.json ./*.xml - <<<"$NODE_PACKAGE" | sha256sum)
 if [ "$(cat libraries 2>/dev/null)" != "$libraries" ]; then

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints the rows of core's DirectiveTable. Usage: table.py SERVER..., a valkey-server of each release, the oldest first.
+"""Prints the rows of core's DirectiveTable. Usage: directive_table.py SERVER..., a valkey-server of each release, the oldest first.
 
 No command lists a directive's type, so this gives each one wrong values and reads the complaints.
 """

@@ -1,11 +1,11 @@
 #!/bin/bash
 # Builds cert-manager's controllers, which takes minutes the first time. The last line that it prints is their folder.
 set -euo pipefail
-ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
 # shellcheck source=/dev/null # checked with ./dev
 . "$ROOT/test-harness/local/lib/all.sh"
 
-cd "$ROOT/test-harness/cert-manager"
+cd "$ROOT/test-harness/local/cert-manager"
 folder=$CACHE/cert-manager
 ensure_go
 step "cert-manager"

@@ -1,12 +1,12 @@
 #!/bin/bash
 # Fetches and builds the clients, unless they are in the cache. The last line that it prints is their folder.
 set -euo pipefail
-ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
 # shellcheck source=/dev/null # checked with ./dev
 . "$ROOT/test-harness/local/lib/all.sh"
 
 ensure_packages dnsmasq dnsmasq-base
-cd "$ROOT/test-harness/clients"
+cd "$ROOT/test-harness/clients/writers"
 folder=$CACHE/clients
 sources=$(cat ./*.* | sha256sum)
 if [ "$(cat "$folder/sources" 2>/dev/null)" != "$sources" ]; then

@@ -2,7 +2,7 @@
 const fs = require('node:fs');
 const {setTimeout: sleep} = require('node:timers/promises');
 const {Queue, Worker} = require('bullmq');
-const timeouts = require('../../examples/queues/timeouts.js');
+const timeouts = require('../../../examples/queues/timeouts.js');
 
 const options = {connection: {host: process.env.REDIS_HOST, port: 6379, ...timeouts}};
 const note = (file, number) => fs.appendFileSync(file, `${number}\n`);

@@ -8,7 +8,7 @@
     <groupId>com.gomomento.valkey.operator</groupId>
     <artifactId>valkey-operator</artifactId>
     <version>0.7.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>canary</artifactId>

@@ -33,7 +33,8 @@ public final class ClusterClient implements AutoCloseable {
         this(seeds, Door.USUAL);
     }
 
-    ClusterClient(Supplier<List<String>> seeds, Door door) {
+    /** Creates a client that finds the cluster at the addresses which {@code seeds} gives, and enters through this door. */
+    public ClusterClient(Supplier<List<String>> seeds, Door door) {
         this.seeds = seeds;
         this.door = door;
     }

@@ -144,7 +144,7 @@ public final class History implements AutoCloseable {
     }
 
     /** True for the pod that tries the operator's image. It comes and goes while a cluster with volumes is Active. */
-    static boolean isImageTrial(String pod) {
+    public static boolean isImageTrial(String pod) {
         return VolumeReader.isTrial(pod.replaceFirst("-read$", ""));
     }
 
@@ -155,7 +155,7 @@ public final class History implements AutoCloseable {
     }
 
     /** A pod in one line. */
-    static String describe(Pod pod) {
+    public static String describe(Pod pod) {
         StringBuilder line = new StringBuilder(String.valueOf(
                 pod.getStatus() == null ? "no status" : pod.getStatus().getPhase()));
         line.append(Readiness.isPodReady(pod) ? ", ready" : "");

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A program of this machine, run to its end and never for ever. */
-final class HostCommand {
+public final class HostCommand {
 
     private HostCommand() {}
 
@@ -18,7 +18,7 @@ final class HostCommand {
      * @param input what it reads
      * @throws ScenarioFailure if it exits with another status than 0 or takes longer, with its words
      */
-    static String run(int limitSeconds, List<String> command, String input) {
+    public static String run(int limitSeconds, List<String> command, String input) {
         List<String> limited = new ArrayList<>(List.of("timeout", Integer.toString(limitSeconds)));
         limited.addAll(command);
         ProcessBuilder builder = new ProcessBuilder(limited).redirectErrorStream(true);

@@ -5,19 +5,19 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** Reads single fields of objects. */
-final class Json {
+public final class Json {
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private Json() {}
 
     /** The object as JSON. */
-    static JsonNode tree(HasMetadata object) {
+    public static JsonNode tree(HasMetadata object) {
         return MAPPER.valueToTree(object);
     }
 
     /** The field's text, or an empty one where there is none. */
-    static String text(HasMetadata object, String... path) {
+    public static String text(HasMetadata object, String... path) {
         JsonNode node = tree(object);
         for (String field : path) {
             node = node.path(field);

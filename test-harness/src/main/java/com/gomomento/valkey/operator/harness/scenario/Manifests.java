@@ -31,7 +31,7 @@ public final class Manifests {
     }
 
     /** How the client addresses objects of a kind. */
-    static ResourceDefinitionContext context(ValkeyKind kind) {
+    public static ResourceDefinitionContext context(ValkeyKind kind) {
         return new ResourceDefinitionContext.Builder()
                 .withGroup(ValkeyKind.GROUP)
                 .withVersion(ValkeyKind.VERSION)

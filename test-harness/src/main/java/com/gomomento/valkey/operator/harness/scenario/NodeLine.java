@@ -78,7 +78,8 @@ public record NodeLine(
                 open);
     }
 
-    boolean isPrimary() {
+    /** True if the line has the flag {@code master}. */
+    public boolean isPrimary() {
         return flags.contains("master");
     }
 

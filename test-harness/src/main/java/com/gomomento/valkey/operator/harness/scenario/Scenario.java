@@ -65,7 +65,7 @@ public final class Scenario implements AutoCloseable {
     }
 
     /** For what a scenario leaves to chance: {@code VALKEY_OPERATOR_IT_SEED} or, without it, another each time. */
-    static long seed() {
+    public static long seed() {
         return Long.parseLong(
                 System.getenv().getOrDefault("VALKEY_OPERATOR_IT_SEED", Long.toString(System.nanoTime() % 1_000_000)));
     }

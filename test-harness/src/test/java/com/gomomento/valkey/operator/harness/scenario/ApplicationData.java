@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /**
  * What a job queue writes. An append-only file logs most of it as transactions, which a server replays in another way than plain commands.
  */
-final class ApplicationData {
+public final class ApplicationData {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -54,12 +54,12 @@ final class ApplicationData {
     private final ValkeyClusterHandle cluster;
 
     /** The user of the cluster's handle must have all rights. */
-    ApplicationData(ValkeyClusterHandle cluster) {
+    public ApplicationData(ValkeyClusterHandle cluster) {
         this.cluster = cluster;
     }
 
     /** Writes all of it, and waits until the replicas have it. */
-    ApplicationData write() {
+    public ApplicationData write() {
         try (ClusterClient client = cluster.client()) {
             for (String tag : TAGS) {
                 // The server redirects no command that has no key.
@@ -78,7 +78,8 @@ final class ApplicationData {
         return this;
     }
 
-    void assertAll() {
+    /** Checks that the cluster has all of it. */
+    public void assertAll() {
         try (ClusterClient client = cluster.client()) {
             for (String tag : TAGS) {
                 Map<String, String> found = new TreeMap<>();

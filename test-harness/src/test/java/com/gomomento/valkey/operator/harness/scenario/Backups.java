@@ -31,7 +31,7 @@ public record Backups(Scenario scenario) {
     }
 
     /** Returns a store in that server. */
-    Map<String, Object> s3(SeaweedFs server) {
+    public Map<String, Object> s3(SeaweedFs server) {
         return s3(server, "/shop/valkey/");
     }
 
@@ -62,7 +62,7 @@ public record Backups(Scenario scenario) {
     }
 
     /** Creates a PersistentVolumeClaim, and returns it as a store. */
-    Map<String, Object> volume() {
+    public Map<String, Object> volume() {
         scenario.bench()
                 .client()
                 .resource(new PersistentVolumeClaimBuilder()
@@ -82,7 +82,7 @@ public record Backups(Scenario scenario) {
     }
 
     /** Returns the spec of a cluster with further fields. */
-    static Map<String, Object> spec(String config, int shards, int replicas, Map<String, ?> more) {
+    public static Map<String, Object> spec(String config, int shards, int replicas, Map<String, ?> more) {
         Map<String, Object> spec = new HashMap<>(Manifests.cluster(config, shards, replicas));
         spec.putAll(more);
         return spec;
@@ -107,7 +107,7 @@ public record Backups(Scenario scenario) {
     }
 
     /** Waits until a field of a ValkeyBackup's status contains this text. */
-    void await(String name, String field, String text) {
+    public void await(String name, String field, String text) {
         Patience.untilNone(
                 LIMIT,
                 "ValkeyBackup " + name + " to have '" + text + "'",
@@ -132,7 +132,7 @@ public record Backups(Scenario scenario) {
     }
 
     /** Waits until the request for a restore has this state. */
-    void awaitRequest(String state, ValkeyClusterHandle cluster) {
+    public void awaitRequest(String state, ValkeyClusterHandle cluster) {
         Patience.until(
                 LIMIT,
                 "the request to be " + state,
@@ -167,11 +167,12 @@ public record Backups(Scenario scenario) {
     }
 
     /** Returns the message of a condition; empty without it. */
-    String condition(ValkeyClusterHandle cluster, String type) {
+    public String condition(ValkeyClusterHandle cluster, String type) {
         return status(cluster, "conditions[?(@.type=='" + type + "')].message");
     }
 
-    Optional<Pod> mover(String name) {
+    /** Returns the pod of this name, if it exists. */
+    public Optional<Pod> mover(String name) {
         return Optional.ofNullable(scenario.bench()
                 .client()
                 .pods()
@@ -180,7 +181,8 @@ public record Backups(Scenario scenario) {
                 .get());
     }
 
-    Pod awaitRunning(String name) {
+    /** Waits until the pod of this name runs, and returns it. */
+    public Pod awaitRunning(String name) {
         return Patience.untilFound(
                 LIMIT,
                 "pod " + name + " to run",

@@ -7,9 +7,10 @@ import java.util.Base64;
 import java.util.Optional;
 
 /** The Secret {@code {cluster}-app}, as an application reads it. */
-record Binding(Scenario scenario, String cluster) {
+public record Binding(Scenario scenario, String cluster) {
 
-    Optional<Secret> secret() {
+    /** Returns the Secret, if it exists. */
+    public Optional<Secret> secret() {
         return Optional.ofNullable(scenario.bench()
                 .client()
                 .secrets()
@@ -19,7 +20,7 @@ record Binding(Scenario scenario, String cluster) {
     }
 
     /** Waits for the Secret, and returns the value of a key. */
-    String value(String key) {
+    public String value(String key) {
         String encoded = Patience.untilFound(Standalone.LIMIT, cluster + "-app", this::secret)
                 .getData()
                 .getOrDefault(key, "");
@@ -27,7 +28,7 @@ record Binding(Scenario scenario, String cluster) {
     }
 
     /** Returns the way in of an application that has just started, and knows only the URI. */
-    Door door() {
+    public Door door() {
         String[] login = URI.create(value("uri")).getUserInfo().split(":", 2);
         return Door.OPEN.as(login[0], login[1]);
     }

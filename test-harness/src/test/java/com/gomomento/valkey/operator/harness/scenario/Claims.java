@@ -26,10 +26,10 @@ public record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
     public static final Duration LIMIT = Duration.ofMinutes(4);
 
     /** With {@code Always}, a test need not wait a second before it may expect a write to last. */
-    static final Map<String, Object> STORAGE = Map.of("size", "256Mi", "fsync", "Always");
+    public static final Map<String, Object> STORAGE = Map.of("size", "256Mi", "fsync", "Always");
 
     /** Creates a cluster with volumes and these further fields, and returns at once. */
-    static Claims create(Scenario scenario, String config, int shards, int replicas, Map<String, ?> more) {
+    public static Claims create(Scenario scenario, String config, int shards, int replicas, Map<String, ?> more) {
         Map<String, Object> spec = Backups.spec(config, shards, replicas, Map.of("storage", STORAGE));
         spec.putAll(more);
         return new Claims(scenario, scenario.handle("shop").create(spec));
@@ -62,18 +62,19 @@ public record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
                 .toList();
     }
 
-    Set<String> names() {
+    /** Returns the names of the claims. */
+    public Set<String> names() {
         return all().stream().map(claim -> claim.getMetadata().getName()).collect(Collectors.toSet());
     }
 
     /** Waits until the cluster has settled, and each claim that no pod uses waits for its time. */
-    void settled() {
+    public void settled() {
         scenario.check(cluster).settled(LIMIT);
         awaitUnusedJudged();
     }
 
     /** Like {@link #settled}, for a cluster of either mode, and by its own word. */
-    void active() {
+    public void active() {
         Patience.untilNone(LIMIT, cluster.name() + " to be Active with all its pods", () -> {
             List<String> problems = new ArrayList<>(scenario.check(cluster).state());
             problems.addAll(scenario.check(cluster).count());
@@ -101,12 +102,12 @@ public record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
     }
 
     /** Waits until the status says of each unused claim when it goes. */
-    void awaitUnusedJudged() {
+    public void awaitUnusedJudged() {
         awaitNoneUnusedBut(() -> unused("expiresAt").keySet());
     }
 
     /** Planned changes leave no claim behind. */
-    void awaitNoneUnused() {
+    public void awaitNoneUnused() {
         awaitNoneUnusedBut(Set::of);
     }
 
@@ -123,7 +124,7 @@ public record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
     }
 
     /** Waits until none of these pods is left. */
-    void awaitGone(Set<String> pods) {
+    public void awaitGone(Set<String> pods) {
         Patience.until(LIMIT, pods + " to be gone", () -> Collections.disjoint(cluster.podNames(), pods));
     }
 
@@ -135,7 +136,7 @@ public record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
     }
 
     /** Kills all servers at once, and waits until their pods are gone. */
-    void killAll() {
+    public void killAll() {
         Set<String> pods = cluster.podNames();
         scenario.faults().killTogether(cluster.livePods());
         awaitGone(pods);
@@ -160,7 +161,7 @@ public record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
     }
 
     /** Returns the last part of the append-only file of a pod on the local StorageClass. */
-    Path lastFile(Pod pod) throws IOException {
+    public Path lastFile(Pod pod) throws IOException {
         try (Stream<Path> files = Files.list(folder(pod).resolve("appendonlydir"))) {
             return files.filter(file -> file.toString().endsWith(".incr.aof"))
                     .max(Comparator.naturalOrder())

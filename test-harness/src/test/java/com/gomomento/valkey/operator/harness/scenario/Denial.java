@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** An admission policy that denies some writes in a scenario's namespace until it is closed. */
-record Denial(Scenario scenario) implements AutoCloseable {
+public record Denial(Scenario scenario) implements AutoCloseable {
     private static final String POLICY = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingAdmissionPolicy
@@ -23,7 +23,7 @@ record Denial(Scenario scenario) implements AutoCloseable {
             """;
 
     /** Denies the writes to these resources for which a CEL expression is true. */
-    static Denial of(String resources, String condition, Scenario scenario, Path folder) throws IOException {
+    public static Denial of(String resources, String condition, Scenario scenario, Path folder) throws IOException {
         Manifests.apply(
                 "denial", POLICY.replace("RESOURCES", resources).replace("CONDITION", condition), scenario, folder);
         // The API server takes up policies once a second.

@@ -10,4 +10,4 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @MethodSource("com.gomomento.valkey.operator.harness.scenario.Scenario#serverVersions")
-@interface EachServerVersion {}
+public @interface EachServerVersion {}

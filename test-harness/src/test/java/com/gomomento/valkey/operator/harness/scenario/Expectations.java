@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** What several scenarios expect in the same words. */
-final class Expectations {
+public final class Expectations {
 
     private Expectations() {}
 
@@ -16,7 +16,7 @@ final class Expectations {
      *
      * @param clusters all of the scenario
      */
-    static void formedOnce(Scenario scenario, List<ValkeyClusterHandle> clusters, Duration limit) {
+    public static void formedOnce(Scenario scenario, List<ValkeyClusterHandle> clusters, Duration limit) {
         int members = 0;
         for (ValkeyClusterHandle cluster : clusters) {
             scenario.check(cluster).settled(limit);

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Keys of every type of value, spread over many slots, each to expire some hours later; and some that are big. */
-final class KeysOfEveryKind {
+public final class KeysOfEveryKind {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final int OF_EACH = 12;
@@ -24,7 +24,7 @@ final class KeysOfEveryKind {
     }
 
     /** Writes all of them. */
-    static KeysOfEveryKind write(ClusterClient client) throws IOException {
+    public static KeysOfEveryKind write(ClusterClient client) throws IOException {
         SortedMap<String, Reply> dumps = new TreeMap<>();
         for (int i = 0; i < OF_EACH; i++) {
             for (List<String> command : List.of(
@@ -52,7 +52,7 @@ final class KeysOfEveryKind {
     }
 
     /** Each must have its value, and most of its time to live. */
-    void assertAll(ClusterClient client) throws IOException {
+    public void assertAll(ClusterClient client) throws IOException {
         for (var entry : dumps.entrySet()) {
             String key = entry.getKey();
             assertThat(client.call(PATIENCE, key, "DUMP", key).equals(entry.getValue()))

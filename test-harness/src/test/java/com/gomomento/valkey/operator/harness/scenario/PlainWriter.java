@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A client without cluster support that appends numbers to a list through the Service, and connects again when it has to. */
-final class PlainWriter implements AutoCloseable {
+public final class PlainWriter implements AutoCloseable {
 
     private static final String LIST = "numbers";
 
@@ -20,7 +20,8 @@ final class PlainWriter implements AutoCloseable {
     private final Thread thread;
     private volatile boolean stopped;
 
-    PlainWriter(Standalone target) {
+    /** Starts to write at once. */
+    public PlainWriter(Standalone target) {
         this.target = target;
         this.thread = Thread.ofPlatform().daemon().start(this::run);
     }
@@ -60,12 +61,12 @@ final class PlainWriter implements AutoCloseable {
     }
 
     /** Does something while no write is under way. A primary that is killed in the middle of one may have it alone. */
-    synchronized void betweenTwoWrites(Runnable deed) {
+    public synchronized void betweenTwoWrites(Runnable deed) {
         deed.run();
     }
 
     /** Waits for one more write. Then checks that the primary has every acknowledged one, and that no server answered with an error. */
-    void assertNothingLost() {
+    public void assertNothingLost() {
         int before = acknowledged.size();
         Patience.until(Standalone.LIMIT, "another write", () -> acknowledged.size() > before);
         Set<String> missing = new TreeSet<>(acknowledged);

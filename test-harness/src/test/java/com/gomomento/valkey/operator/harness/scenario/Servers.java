@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** What single servers run with. */
-final class Servers {
+public final class Servers {
 
     private static final Duration ANSWER = Duration.ofSeconds(3);
 
     private Servers() {}
 
     /** Returns the value of a directive, as the server tells it. */
-    static String directive(Pod pod, String name) {
+    public static String directive(Pod pod, String name) {
         try (RespConnection connection = RespConnection.open(pod.getStatus().getPodIP(), ANSWER)) {
             return connection.call("CONFIG", "GET", name).items().getLast().text();
         } catch (IOException e) {
@@ -25,7 +25,7 @@ final class Servers {
     }
 
     /** Returns how much memory the server counts towards {@code maxmemory}. */
-    static long dataBytes(Pod pod) {
+    public static long dataBytes(Pod pod) {
         try (RespConnection connection = RespConnection.open(pod.getStatus().getPodIP(), ANSWER)) {
             String memory = connection.call("INFO", "memory").text();
             return amount(memory, "used_memory") - amount(memory, "mem_not_counted_for_evict");
@@ -44,7 +44,7 @@ final class Servers {
     }
 
     /** Returns the limit of memory that the kubelet has applied to the pod's server. */
-    static Quantity memoryInForce(Pod pod) {
+    public static Quantity memoryInForce(Pod pod) {
         Map<String, Quantity> limits =
                 pod.getStatus().getContainerStatuses().getFirst().getResources().getLimits();
         return Optional.ofNullable(limits.get("memory")).orElseThrow();

@@ -18,33 +18,37 @@ import java.util.stream.Stream;
 /** A ValkeyCluster with {@code mode: Standalone}, as its clients and its user see it. */
 public record Standalone(Scenario scenario, ValkeyClusterHandle cluster, Door door) {
 
-    static final Duration LIMIT = Duration.ofMinutes(2);
+    /** How long a failover or a rolling update may take. */
+    public static final Duration LIMIT = Duration.ofMinutes(2);
+
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
     /** Creates one without users, and waits until it has settled. */
-    static Standalone formed(Scenario scenario, String config, int replicas) {
+    public static Standalone formed(Scenario scenario, String config, int replicas) {
         Standalone made = create(scenario, Door.USUAL, Manifests.cluster(config, 1, replicas));
         made.settled();
         return made;
     }
 
-    static Standalone create(Scenario scenario, Door door, Map<String, Object> spec) {
+    /** Creates one named {@code jobs} with this spec, and does not wait for it. */
+    public static Standalone create(Scenario scenario, Door door, Map<String, Object> spec) {
         Map<String, Object> whole = new HashMap<>(spec);
         whole.put("mode", "Standalone");
         return new Standalone(scenario, scenario.handle("jobs").create(whole), door);
     }
 
     /** Returns the name of the Service {@code primary} or {@code replicas}. */
-    String host(String service) {
+    public String host(String service) {
         return cluster.name() + "-" + service + "." + cluster.namespace() + ".svc.cluster.local";
     }
 
-    RespConnection connect(String host) throws IOException {
+    /** Opens a connection, which the caller closes. */
+    public RespConnection connect(String host) throws IOException {
         return RespConnection.open(host, door, ANSWER);
     }
 
     /** Runs a command on a new connection. */
-    Reply call(String host, String... command) {
+    public Reply call(String host, String... command) {
         try (RespConnection connection = connect(host)) {
             return connection.call(command);
         } catch (IOException e) {
@@ -53,7 +57,7 @@ public record Standalone(Scenario scenario, ValkeyClusterHandle cluster, Door do
     }
 
     /** Writes a key that every replica has when this returns. */
-    void store(String key) throws IOException {
+    public void store(String key) throws IOException {
         try (RespConnection primary = RespConnection.open(host("primary"), door, LIMIT)) {
             int replicas = cluster.view().replicasPerShard();
             primary.call("SET", key, key);
@@ -61,7 +65,8 @@ public record Standalone(Scenario scenario, ValkeyClusterHandle cluster, Door do
         }
     }
 
-    void awaitKey(String service, String key) {
+    /** Waits until a key of {@link #store} can be read through the Service {@code primary} or {@code replicas}. */
+    public void awaitKey(String service, String key) {
         Patience.until(
                 LIMIT,
                 key + " at " + service,
@@ -69,7 +74,7 @@ public record Standalone(Scenario scenario, ValkeyClusterHandle cluster, Door do
     }
 
     /** Returns the pods to which a Service leads. */
-    List<String> behind(String service) {
+    public List<String> behind(String service) {
         EndpointSlice slice = scenario.bench()
                 .client()
                 .discovery()
@@ -85,12 +90,13 @@ public record Standalone(Scenario scenario, ValkeyClusterHandle cluster, Door do
                 .toList();
     }
 
-    Pod primary() {
+    /** Returns the pod to which the Service {@code primary} leads. */
+    public Pod primary() {
         return cluster.pod(behind("primary").getFirst());
     }
 
     /** Waits until the Service leads to another pod, which takes writes. */
-    void awaitHeirOf(Pod old) {
+    public void awaitHeirOf(Pod old) {
         Patience.until(
                 LIMIT,
                 "a new primary",
@@ -100,7 +106,7 @@ public record Standalone(Scenario scenario, ValkeyClusterHandle cluster, Door do
     }
 
     /** Waits until none of these pods is left, and the cluster has settled. */
-    void replaced(Set<String> pods) {
+    public void replaced(Set<String> pods) {
         Patience.until(LIMIT, pods + " to be gone", () -> Collections.disjoint(cluster.podNames(), pods));
         settled();
     }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.harness.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.harness.docs.Migration.Chart;
 import com.gomomento.valkey.operator.harness.scenario.LeavesOperatorAlone;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
 import com.gomomento.valkey.operator.harness.scenario.Scenario;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,8 +27,6 @@ class MigrateIT {
     private static final String ALIAS = "Keep the address as an alias";
     private static final String NEW_ADDRESS = "Move to a new address";
     private static final String DELETE = "Delete the cluster";
-    private static final String BITNAMI = "bitnami-valkey";
-    private static final String NO_REPLICAS = "--set architecture=standalone";
     private static final String PRIMARY = "shop-valkey-primary";
 
     /** The longest pause that a move may cause. */
@@ -38,12 +38,16 @@ class MigrateIT {
     private static final Duration HASTY = Duration.ofSeconds(1);
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
+    private Migration move;
+
+    @BeforeEach
+    void prepare(Scenario scenario, @TempDir Path folder) {
+        move = new Migration(scenario, folder);
+    }
+
     @Test
-    void bitnamisChartKeepsItsAddressAndItsPassword(Scenario scenario, @TempDir Path folder)
-            throws IOException, InterruptedException {
-        Migration move = new Migration(scenario, folder);
-        move.install(BITNAMI);
-        String password = move.password("shop-valkey", "valkey-password");
+    void bitnamisChartKeepsItsAddressAndItsPassword(Scenario scenario) throws IOException, InterruptedException {
+        String password = move.install(Chart.BITNAMI);
         String ip = move.clusterIp(PRIMARY);
         String replicasIp = move.clusterIp("shop-valkey-replicas");
 
@@ -55,16 +59,13 @@ class MigrateIT {
             assertMoved("Bitnami's chart", scenario.handle("shop-valkey"), password, byName, byIp);
         }
         assertThat(move.clusterIp("shop-valkey-replicas")).isEqualTo(replicasIp);
-        assertThat(move.password("shop-valkey", "valkey-password")).isEqualTo(password);
+        assertThat(move.password(Chart.BITNAMI)).isEqualTo(password);
         move.run("helm list -n default -o json", "[]");
     }
 
     @Test
-    void theOfficialChartKeepsItsAddressAsAnAlias(Scenario scenario, @TempDir Path folder)
-            throws IOException, InterruptedException {
-        Migration move = new Migration(scenario, folder);
-        move.install("official-valkey");
-        String password = move.password("shop-valkey-auth", "default-password");
+    void theOfficialChartKeepsItsAddressAsAnAlias(Scenario scenario) throws IOException, InterruptedException {
+        String password = move.install(Chart.OFFICIAL);
 
         try (OldClient byName = OldClient.start(move.host("shop-valkey"), password, PATIENT);
                 OldClient byIp = OldClient.start(move.clusterIp("shop-valkey"), password, HASTY)) {
@@ -78,19 +79,16 @@ class MigrateIT {
             move.run(command, "");
         }
         move.run("getent hosts " + move.host("shop-valkey"), move.clusterIp("store-primary"));
-        assertThat(move.password("shop-valkey-auth", "default-password")).isEqualTo(password);
+        assertThat(move.password(Chart.OFFICIAL)).isEqualTo(password);
         assertHasVolumes(scenario.handle("store"));
     }
 
     @Test
-    void anApplicationMovesToANewAddress(Scenario scenario, @TempDir Path folder)
-            throws IOException, InterruptedException {
-        Migration move = new Migration(scenario, folder);
-        move.install(BITNAMI, NO_REPLICAS);
+    void anApplicationMovesToANewAddress(Scenario scenario) throws IOException, InterruptedException {
+        String password = move.install(Chart.BITNAMI_WITHOUT_REPLICAS);
         move.run("kubectl apply -n default -f " + Migration.CHARTS.resolve("application.yaml"), "created");
 
-        try (OldClient client =
-                OldClient.start(move.host(PRIMARY), move.password("shop-valkey", "valkey-password"), PATIENT)) {
+        try (OldClient client = OldClient.start(move.host(PRIMARY), password, PATIENT)) {
             move.follow(NEW_ADDRESS, 1, 2, 3, 4);
 
             assertNothingLost(client, move.clusterIp("orders-primary"), move.password("orders-app", "password"));
@@ -105,11 +103,9 @@ class MigrateIT {
 
     /** If the cluster read the chart's Secret, it would stay Invalid. */
     @Test
-    void theClusterKeepsItsPasswordIfTheReleaseIsUninstalled(Scenario scenario, @TempDir Path folder)
+    void theClusterKeepsItsPasswordIfTheReleaseIsUninstalled(Scenario scenario)
             throws IOException, InterruptedException {
-        Migration move = new Migration(scenario, folder);
-        move.install(BITNAMI, NO_REPLICAS);
-        String password = move.password("shop-valkey", "valkey-password");
+        String password = move.install(Chart.BITNAMI_WITHOUT_REPLICAS);
         move.follow(KEEP, 1, 2, 3);
 
         move.run("helm uninstall shop -n default", "uninstalled");
@@ -126,11 +122,8 @@ class MigrateIT {
     }
 
     @Test
-    void goingBackBeforeTheServicesAreDeletedLosesNothing(Scenario scenario, @TempDir Path folder)
-            throws IOException, InterruptedException {
-        Migration move = new Migration(scenario, folder);
-        move.install(BITNAMI, NO_REPLICAS);
-        String password = move.password("shop-valkey", "valkey-password");
+    void goingBackBeforeTheServicesAreDeletedLosesNothing(Scenario scenario) throws IOException, InterruptedException {
+        String password = move.install(Chart.BITNAMI_WITHOUT_REPLICAS);
 
         try (OldClient client = OldClient.start(move.host(PRIMARY), password, PATIENT)) {
             move.follow(KEEP, 1, 2);
@@ -150,11 +143,8 @@ class MigrateIT {
     }
 
     @Test
-    void theReleaseComesBackWithItsDataFromTheCutOver(Scenario scenario, @TempDir Path folder)
-            throws IOException, InterruptedException {
-        Migration move = new Migration(scenario, folder);
-        move.install(BITNAMI, NO_REPLICAS);
-        String password = move.password("shop-valkey", "valkey-password");
+    void theReleaseComesBackWithItsDataFromTheCutOver() throws IOException, InterruptedException {
+        String password = move.install(Chart.BITNAMI_WITHOUT_REPLICAS);
 
         try (OldClient client = OldClient.start(move.host(PRIMARY), password, HASTY)) {
             move.follow(KEEP, 1, 2);
@@ -171,11 +161,8 @@ class MigrateIT {
     }
 
     @Test
-    void aReleaseWithValkeyInItsNameKeepsItsAddress(Scenario scenario, @TempDir Path folder)
-            throws IOException, InterruptedException {
-        Migration move = new Migration(scenario, folder);
-        move.installAs("shop-valkey", BITNAMI, NO_REPLICAS);
-        String password = move.password("shop-valkey", "valkey-password");
+    void aReleaseWithValkeyInItsNameKeepsItsAddress(Scenario scenario) throws IOException, InterruptedException {
+        String password = move.installAs("shop-valkey", Chart.BITNAMI_WITHOUT_REPLICAS);
         ValkeyClusterHandle cluster = scenario.handle("shop-valkey");
         try (OldClient client = OldClient.start(move.host(PRIMARY), password, PATIENT)) {
             move.follow(KEEP, 1);
@@ -196,31 +183,28 @@ class MigrateIT {
     }
 
     @Test
-    void aClusterWithTheReleasesNameGetsNoPod(Scenario scenario, @TempDir Path folder)
-            throws IOException, InterruptedException {
-        Migration move = new Migration(scenario, folder);
-        move.install("official-valkey");
+    void aClusterWithTheReleasesNameGetsNoPod(Scenario scenario) throws IOException, InterruptedException {
+        move.install(Chart.OFFICIAL);
 
-        ValkeyClusterHandle cluster = scenario.handle("shop").create(importFrom(move.host("shop-valkey"), move));
+        ValkeyClusterHandle cluster = scenario.handle("shop").create(importFrom(move.host("shop-valkey")));
 
         cluster.awaitMessage("Service shop-valkey ", LIMIT);
         move.run("kubectl get pods -n default -l app.kubernetes.io/managed-by=valkey-operator", "No resources found");
     }
 
     @Test
-    void aClusterDoesNotImportFromItself(Scenario scenario, @TempDir Path folder) {
-        Migration move = new Migration(scenario, folder);
-        ValkeyClusterHandle cluster = scenario.handle("loop").create(importFrom(move.host("loop-primary"), move));
+    void aClusterDoesNotImportFromItself(Scenario scenario) {
+        ValkeyClusterHandle cluster = scenario.handle("loop").create(importFrom(move.host("loop-primary")));
         cluster.awaitMessage("names Service loop-primary, which would lead to this cluster", LIMIT);
         Patience.until(
                 LIMIT, "the pod to have an address", () -> !cluster.addresses().isEmpty());
 
-        cluster.patch(importFrom(cluster.addresses().getFirst(), move));
+        cluster.patch(importFrom(cluster.addresses().getFirst()));
 
         cluster.awaitMessage("of this cluster, and a cluster can't import from itself", LIMIT);
     }
 
-    private static Map<String, Object> importFrom(String host, Migration move) {
+    private Map<String, Object> importFrom(String host) {
         return Map.of(
                 "configRef",
                 move.config(),

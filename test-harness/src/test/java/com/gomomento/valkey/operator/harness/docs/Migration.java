@@ -23,6 +23,25 @@ import java.util.Objects;
 final class Migration {
     static final Path CHARTS = Pages.ROOT.resolve("test-harness/charts");
 
+    /** A stand-in with its options, and the key of the Secret in which the release has its password. */
+    enum Chart {
+        BITNAMI("bitnami-valkey", "", "shop-valkey", "valkey-password"),
+        BITNAMI_WITHOUT_REPLICAS("bitnami-valkey", "--set architecture=standalone", "shop-valkey", "valkey-password"),
+        OFFICIAL("official-valkey", "", "shop-valkey-auth", "default-password");
+
+        private final String folder;
+        private final String options;
+        private final String secret;
+        private final String key;
+
+        Chart(String folder, String options, String secret, String key) {
+            this.folder = folder;
+            this.options = options;
+            this.secret = secret;
+            this.key = key;
+        }
+    }
+
     private final Scenario scenario;
     private final Path folder;
     private final String config;
@@ -36,16 +55,14 @@ final class Migration {
                 Map.of("baseRef", scenario.plainConfig(), "overrides", Map.of("maxMemory", "1Gi")));
     }
 
-    /** Installs a stand-in as the release shop. */
-    void install(String chart, String... options) throws IOException, InterruptedException {
-        installAs("shop", chart, options);
+    /** Installs a stand-in as the release shop, and returns its password. */
+    String install(Chart chart) throws IOException, InterruptedException {
+        return installAs("shop", chart);
     }
 
-    void installAs(String release, String chart, String... options) throws IOException, InterruptedException {
-        run(
-                "helm install " + release + " " + CHARTS.resolve(chart) + " -n default --wait "
-                        + String.join(" ", options),
-                "");
+    String installAs(String release, Chart chart) throws IOException, InterruptedException {
+        run("helm install " + release + " " + CHARTS.resolve(chart.folder) + " -n default --wait " + chart.options, "");
+        return password(chart);
     }
 
     /** Follows these steps of a section, or the whole section if it has no steps. */
@@ -99,6 +116,11 @@ final class Migration {
                 .withName(name)
                 .require();
         return service.getSpec().getClusterIP();
+    }
+
+    /** Returns the password that the Secret of the chart's release has now. */
+    String password(Chart chart) {
+        return password(chart.secret, chart.key);
     }
 
     String password(String secret, String key) {

@@ -79,12 +79,10 @@ class MirrorPolicyIT {
     }
 
     private static void failOver(Scenario scenario, Path folder) throws IOException {
-        Standalone jobs = Standalone.formed(scenario, scenario.plainConfig(), 1);
-        jobs.store("kept");
+        Standalone jobs = withKey(scenario, 1, Map.of());
         Set<String> older = jobs.cluster().podNames();
         Pod primary = jobs.primary();
-        String policy = impose("CREATE, UPDATE", primary, scenario, folder);
-        try {
+        try (Imposed _ = impose("CREATE, UPDATE", primary, scenario, folder)) {
             scenario.faults().kill(primary);
             jobs.awaitHeirOf(primary);
             jobs.replaced(older);
@@ -95,8 +93,6 @@ class MirrorPolicyIT {
             assertThat(jobs.primary().getMetadata().getLabels()).containsEntry("valkey.gomomento.com/role", "primary");
             assertThat(jobs.cluster().pods()).allMatch(pod -> image(pod).startsWith(MIRRORED));
             assertThat(scenario.history().podNames()).hasSize(4);
-        } finally {
-            scenario.bench().kubectl().run("delete", "-f", policy);
         }
     }
 
@@ -104,11 +100,9 @@ class MirrorPolicyIT {
     @Test
     void aPolicyForUpdatesOnlyCausesOneReplacementAndIsReported(Scenario scenario, @TempDir Path folder)
             throws IOException {
-        Standalone jobs = Standalone.formed(scenario, scenario.plainConfig(), 0);
-        jobs.store("kept");
+        Standalone jobs = withKey(scenario, 0, Map.of());
         Pod first = jobs.primary();
-        String policy = impose("UPDATE", first, scenario, folder);
-        try {
+        try (Imposed _ = impose("UPDATE", first, scenario, folder)) {
             jobs.cluster().patch(Map.of("podAnnotations", Map.of("team", "shop")));
             jobs.replaced(Set.of(first.getMetadata().getName()));
             Claims conditions = new Claims(scenario, jobs.cluster());
@@ -122,18 +116,13 @@ class MirrorPolicyIT {
             assertThat(jobs.call(jobs.host("primary"), "GET", "kept")).isEqualTo(new Reply.Text("kept"));
             assertThat(jobs.primary().getMetadata().getAnnotations()).containsEntry("team", "shop");
             assertThat(scenario.history().podNames()).hasSize(2);
-        } finally {
-            scenario.bench().kubectl().run("delete", "-f", policy);
         }
     }
 
     /** Somebody else's write restarts the server. It has forgotten that it was the primary, but it has loaded its volume. */
     @Test
     void aServerThatRestartsOnItsVolumeIsNotCalledEmpty(Scenario scenario) throws IOException {
-        Standalone jobs = Standalone.create(
-                scenario, Door.USUAL, Backups.spec(scenario.plainConfig(), 1, 0, Map.of("storage", Claims.STORAGE)));
-        jobs.settled();
-        jobs.store("kept");
+        Standalone jobs = withKey(scenario, 0, Map.of("storage", Claims.STORAGE));
         Pod pod = jobs.primary();
         String name = pod.getMetadata().getName();
         String renamed = "valkey=" + image(pod).replace("docker.io/", "");
@@ -151,8 +140,25 @@ class MirrorPolicyIT {
         assertThat(new Claims(scenario, jobs.cluster()).condition("DataLost")).isEmpty();
     }
 
-    /** Returns the file of the policy, once that is in force. */
-    private static String impose(String operations, Pod pod, Scenario scenario, Path folder) throws IOException {
+    /** Returns a settled cluster whose servers all have the key {@code kept}. */
+    private static Standalone withKey(Scenario scenario, int replicas, Map<String, ?> more) throws IOException {
+        Standalone jobs =
+                Standalone.create(scenario, Door.USUAL, Backups.spec(scenario.plainConfig(), 1, replicas, more));
+        jobs.settled();
+        jobs.store("kept");
+        return jobs;
+    }
+
+    /** A policy that is in force until it is closed. */
+    private record Imposed(Scenario scenario, String file) implements AutoCloseable {
+        @Override
+        public void close() {
+            scenario.bench().kubectl().run("delete", "-f", file);
+        }
+    }
+
+    /** Applies the policy, and waits until it renames the image of this pod. */
+    private static Imposed impose(String operations, Pod pod, Scenario scenario, Path folder) throws IOException {
         String policy = Manifests.apply("mirror", POLICY.replace("OPERATIONS", operations), scenario, folder);
         Patience.until(
                 Duration.ofSeconds(30),
@@ -168,7 +174,7 @@ class MirrorPolicyIT {
                                 "--dry-run=server",
                                 "-o=jsonpath={.spec.containers[0].image}")
                         .startsWith(MIRRORED));
-        return policy;
+        return new Imposed(scenario, policy);
     }
 
     private static String image(Pod pod) {

@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.core.scene;
 
 import com.gomomento.valkey.operator.core.model.ConfigEpoch;
-import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -19,16 +18,11 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
-import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.core.plan.note.Directives;
-import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
-import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -192,7 +186,7 @@ public final class SceneNode {
 
     /** Its pod stays as the present spec makes it, when the spec changes. */
     public void keepPresentSpec() {
-        annotations = Optional.of(new TreeMap<>(annotations()));
+        annotations = Optional.of(new TreeMap<>(new ScenePod(scene, this).annotations()));
         template = Optional.of(ServerConfig.template(scene.spec()).hex());
     }
 
@@ -293,75 +287,8 @@ public final class SceneNode {
                 : NodeRecord.Status.NEW;
     }
 
-    private SortedMap<String, String> labels() {
-        SortedMap<String, String> labels = Markers.labels(Scene.KEY, Scene.shard(shard), name);
-        if (ofOldRelease) {
-            labels.remove(Markers.NODE);
-        }
-        labels.put(Markers.ROLE, role() == Role.PRIMARY ? "primary" : "replica");
-        labels.putAll(wrongLabels);
-        return labels;
-    }
-
     public Optional<PodView> pod() {
-        if (!podExists) {
-            return Optional.empty();
-        }
-        boolean running = phase == PodView.Phase.RUNNING;
-        String fingerprint =
-                template.orElseGet(() -> ServerConfig.template(scene.spec()).hex());
-        return Optional.of(PodView.builder(name, podUid, "1", Scene.shard(shard), phase, createdAt)
-                .ready(ready && running)
-                .unreadySince(unreadySince)
-                .deadline(terminating ? Optional.of(deadline) : Optional.empty())
-                .machine(Optional.of(machine).filter(name -> !name.isEmpty()))
-                .ip(running || waitsForImage() ? Optional.of(ip) : Optional.empty())
-                .template(Optional.of(new Fingerprint(fingerprint)))
-                .image(image)
-                .trouble(trouble)
-                .exit(exit)
-                .labels(labels())
-                .annotations(annotations())
-                .sizing(phase == PodView.Phase.PENDING ? Optional.empty() : sizing)
-                .limits(limits)
-                .asCreated(asCreated)
-                .volume(volume)
-                .nodeSilence(nodeSilence)
-                .build());
-    }
-
-    /** Its sandbox is made by then, and has an address. */
-    private boolean waitsForImage() {
-        return phase == PodView.Phase.PENDING
-                && trouble.filter(PodView.Waiting.class::isInstance).isPresent();
-    }
-
-    private SortedMap<String, String> annotations() {
-        if (ofOldRelease) {
-            return new TreeMap<>();
-        }
-        if (annotations.isPresent()) {
-            return annotations.get();
-        }
-        SortedMap<String, String> annotations = Scene.sorted(Map.of(
-                Markers.RESOURCES,
-                resources.orElseGet(() -> ServerConfig.resources(scene.spec())),
-                Markers.DATA_PERCENT,
-                Integer.toString(scene.resources.dataPercent()),
-                Markers.DIRECTIVES,
-                directives.orElseGet(() -> Directives.of(scene.directives).text()),
-                Markers.ACCESS,
-                access.orElseGet(() -> scene.accessFile().fingerprint().hex())));
-        String place = PlacementNote.text(placement.orElse(scene.placement));
-        if (!place.isEmpty()) {
-            annotations.put(Markers.PLACEMENT, place);
-        }
-        Sidecar.fingerprint(sidecars.orElse(scene.sidecars))
-                .ifPresent(digest -> annotations.put(Markers.SIDECARS, digest.hex()));
-        scene.exporter.ifPresent(exporter -> annotations.put(Markers.EXPORTER, ExporterNote.text(exporter)));
-        origin.ifPresent(hex -> annotations.put(Markers.ORIGIN, hex));
-        told.ifPresent(text -> annotations.put(Markers.DIRECTIVES_TOLD, text));
-        return annotations;
+        return new ScenePod(scene, this).view();
     }
 
     public NodeReport report() {
@@ -440,7 +367,7 @@ public final class SceneNode {
                 List.of());
     }
 
-    private Role role() {
+    Role role() {
         return follows.isPresent() ? Role.REPLICA : Role.PRIMARY;
     }
 }

@@ -69,13 +69,12 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <!-- fabric8 supplies only the configuration and HTTP, so nothing loads the models of these API groups. -->
+              <!-- The operator builds no object of these API groups from a model, and reads none into one. -->
               <excludeArtifactIds>
                 kubernetes-model-admissionregistration, kubernetes-model-apiextensions, kubernetes-model-apps,
                 kubernetes-model-autoscaling, kubernetes-model-batch, kubernetes-model-certificates,
-                kubernetes-model-coordination, kubernetes-model-discovery, kubernetes-model-events,
-                kubernetes-model-extensions, kubernetes-model-flowcontrol, kubernetes-model-gatewayapi,
-                kubernetes-model-metrics, kubernetes-model-networking, kubernetes-model-node, kubernetes-model-policy,
+                kubernetes-model-discovery, kubernetes-model-events, kubernetes-model-extensions,
+                kubernetes-model-flowcontrol, kubernetes-model-gatewayapi, kubernetes-model-metrics, kubernetes-model-node,
                 kubernetes-model-rbac, kubernetes-model-resource, kubernetes-model-scheduling, kubernetes-model-storageclass
               </excludeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>

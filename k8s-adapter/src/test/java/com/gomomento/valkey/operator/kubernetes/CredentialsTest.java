@@ -20,6 +20,7 @@ import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
 import com.gomomento.valkey.operator.kubernetes.write.KubernetesActions;
@@ -177,7 +178,7 @@ class CredentialsTest {
     @Test
     void ofAnotherClusterWithThisNameAreNotUsed() {
         Credentials theirs = new Credentials(SecretText.of("known"), SecretText.of("to others"));
-        Map<String, Object> secret = OwnedObjects.access(OWNER, FILE, Optional.of(theirs));
+        Map<String, Object> secret = Models.fields(OwnedObjects.access(OWNER, FILE, Optional.of(theirs)));
         OwnedObjects.metadata(secret).remove("ownerReferences");
         stored.put(ACCESS, versioned(new KubeObject(secret)));
 
@@ -191,7 +192,7 @@ class CredentialsTest {
         new Life().run(new CreateCredentials());
         Credentials others = new Credentials(SecretText.of("changed"), SecretText.of("by hand"));
         for (Optional<Credentials> copy : List.of(Optional.<Credentials>empty(), Optional.of(others))) {
-            stored.put(ACCESS, versioned(new KubeObject(OwnedObjects.access(OWNER, FILE, copy))));
+            stored.put(ACCESS, versioned(new KubeObject(Models.fields(OwnedObjects.access(OWNER, FILE, copy)))));
             Life life = new Life();
             assertThat(life.filesInPlace()).isEmpty();
 

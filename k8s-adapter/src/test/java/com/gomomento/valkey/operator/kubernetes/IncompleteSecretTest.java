@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
 import java.nio.charset.StandardCharsets;
@@ -70,7 +71,7 @@ class IncompleteSecretTest {
 
     private static String secret(int version) {
         Credentials credentials = new Credentials(SecretText.of("planted"), SecretText.of("planted"));
-        Map<String, Object> secret = OwnedObjects.credentials(Fixtures.declaration(), credentials);
+        Map<String, Object> secret = Models.fields(OwnedObjects.credentials(Fixtures.declaration(), credentials));
         Map<String, Object> data = new TreeMap<>(OwnedObjects.credentialsData(credentials));
         data.remove(Names.OPERATOR_PASSWORD_KEY);
         secret.put("data", data);

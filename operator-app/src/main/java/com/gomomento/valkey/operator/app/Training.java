@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.port.LeasePort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop;
 import com.gomomento.valkey.operator.kubernetes.Fabric8KubernetesPort;
@@ -105,6 +106,9 @@ final class Training {
 
     private boolean operateUntilActive(TrainingApiServer api) throws InterruptedException {
         try (Fabric8KubernetesPort kubernetes = connect("http", api.port())) {
+            LeasePort lease = kubernetes.lease(CLUSTER.namespace(), "training", Clock.systemUTC());
+            var _ = lease.read().flatMap(seen -> lease.replace(seen, "training", 0));
+            kubernetes.closeBusesExceptTo(CLUSTER.namespace());
             kubernetes.start((_, _) -> {});
             if (!kubernetes.awaitSynced(Duration.ofMinutes(1))) {
                 return false;
@@ -116,6 +120,8 @@ final class Training {
                 ledger = step(loop, ledger);
                 if (kubernetes.observe(CLUSTER) instanceof KubernetesPort.Present cluster
                         && cluster.published().map(ClusterStatus::state).equals(Optional.of(ClusterState.ACTIVE))) {
+                    // A standalone cluster has no bus, so no step has built a NetworkPolicy.
+                    var _ = kubernetes.busPolicies().orElseThrow().write(cluster.declaration());
                     return true;
                 }
             }

@@ -6,8 +6,8 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Turns fabric8's models into the JSON that is sent, and that an answer is compared with. It uses a plain mapper, because fabric8's
- * {@code KubernetesSerialization} loads the classes of all kinds.
+ * Turns fabric8's models into the JSON that is sent, and that an answer is compared with. A plain mapper is enough, because
+ * only reading needs fabric8's registry of all kinds.
  */
 public final class Models {
 

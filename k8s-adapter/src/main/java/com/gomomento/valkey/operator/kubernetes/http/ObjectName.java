@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.kubernetes.http;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Comparator;
 
 /** The namespace and name of an object. The namespace is empty for cluster-scoped kinds. */
@@ -11,6 +12,11 @@ public record ObjectName(String namespace, String name) implements Comparable<Ob
 
     public static ObjectName of(ClusterKey key) {
         return new ObjectName(key.namespace(), key.name());
+    }
+
+    public static ObjectName of(HasMetadata object) {
+        return new ObjectName(
+                object.getMetadata().getNamespace(), object.getMetadata().getName());
     }
 
     @Override

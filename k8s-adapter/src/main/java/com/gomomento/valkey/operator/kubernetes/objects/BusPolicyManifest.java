@@ -7,10 +7,16 @@ import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceDecoder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeerBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPortBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpecBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +63,7 @@ public final class BusPolicyManifest {
 
     /** Returns the digest that {@link #read} finds in an intact policy. */
     public static Fingerprint digest(ClusterKey cluster, String operatorNamespace) {
-        return digest(spec(cluster, operatorNamespace));
+        return digest(Models.fields(spec(cluster, operatorNamespace)));
     }
 
     private static Fingerprint digest(Object spec) {
@@ -76,35 +82,39 @@ public final class BusPolicyManifest {
         };
     }
 
-    public static Map<String, Object> of(ClusterDeclaration owner, String operatorNamespace) {
-        return OwnedObjects.object(
-                ResourceKind.NETWORK_POLICY,
-                owner,
-                name(owner.key()),
-                Map.of("spec", spec(owner.key(), operatorNamespace)));
+    public static NetworkPolicy of(ClusterDeclaration owner, String operatorNamespace) {
+        return new NetworkPolicyBuilder()
+                .withMetadata(OwnedObjects.ownedBy(owner, name(owner.key())).build())
+                .withSpec(spec(owner.key(), operatorNamespace))
+                .build();
     }
 
-    private static Map<String, Object> spec(ClusterKey cluster, String operatorNamespace) {
-        Map<String, Object> own = Map.of("matchLabels", Markers.selector(cluster));
-        Map<String, Object> operator = Map.of(
-                "namespaceSelector", Map.of("matchLabels", Map.of("kubernetes.io/metadata.name", operatorNamespace)),
-                "podSelector", Map.of("matchLabels", OPERATOR));
-        Map<String, Object> bus = Map.of(
-                "from", List.of(Map.of("podSelector", own), operator), "ports", List.of(tcp(ServerConfig.BUS_PORT)));
-        // Sidecars may listen anywhere. Some network plugins ignore endPort, so the ports of the operator's containers
-        // are also named.
-        Map<String, Object> others = Map.of(
-                "ports",
-                List.of(
-                        tcp(ServerConfig.CLIENT_PORT),
-                        tcp(ExporterContainer.PORT),
-                        Map.of("protocol", "TCP", "port", 1, "endPort", ServerConfig.BUS_PORT - 1),
-                        Map.of("protocol", "TCP", "port", ServerConfig.BUS_PORT + 1, "endPort", LAST_PORT),
-                        Map.of("protocol", "UDP")));
-        return Map.of("podSelector", own, "policyTypes", List.of("Ingress"), "ingress", List.of(bus, others));
+    private static NetworkPolicySpec spec(ClusterKey cluster, String operatorNamespace) {
+        var own = PodPlacement.matching(Markers.selector(cluster));
+        NetworkPolicyPeerBuilder operator = new NetworkPolicyPeerBuilder()
+                .withNamespaceSelector(PodPlacement.matching(Map.of("kubernetes.io/metadata.name", operatorNamespace)))
+                .withPodSelector(PodPlacement.matching(OPERATOR));
+        return new NetworkPolicySpecBuilder()
+                .withPodSelector(own)
+                .withPolicyTypes("Ingress")
+                .addNewIngress()
+                .withFrom(new NetworkPolicyPeerBuilder().withPodSelector(own).build(), operator.build())
+                .withPorts(tcp(ServerConfig.BUS_PORT).build())
+                .endIngress()
+                // Sidecars may listen anywhere. Some network plugins ignore endPort, so the ports of the operator's
+                // containers are also named.
+                .addNewIngress()
+                .withPorts(
+                        tcp(ServerConfig.CLIENT_PORT).build(),
+                        tcp(ExporterContainer.PORT).build(),
+                        tcp(1).withEndPort(ServerConfig.BUS_PORT - 1).build(),
+                        tcp(ServerConfig.BUS_PORT + 1).withEndPort(LAST_PORT).build(),
+                        new NetworkPolicyPortBuilder().withProtocol("UDP").build())
+                .endIngress()
+                .build();
     }
 
-    private static Map<String, Object> tcp(int port) {
-        return Map.of("protocol", "TCP", "port", port);
+    private static NetworkPolicyPortBuilder tcp(int port) {
+        return new NetworkPolicyPortBuilder().withProtocol("TCP").withNewPort(port);
     }
 }

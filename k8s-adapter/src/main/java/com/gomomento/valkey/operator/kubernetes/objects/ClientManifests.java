@@ -12,8 +12,15 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.ServiceSpec;
+import io.fabric8.kubernetes.api.model.ServiceSpecBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,41 +81,38 @@ public final class ClientManifests {
             Optional<ClientObject> before,
             Function<NodeName, Optional<PodView>> pods,
             Predicate<ServiceName> ownsService) {
-        Map<String, Object> content = new TreeMap<>();
-        SortedMap<String, String> labels = Markers.labels(owner.key());
-        Map<String, Object> annotations = new TreeMap<>();
-        switch (object) {
-            case ClientObject.Service service -> {
-                Map<String, Object> spec = spec(service);
-                content.put("spec", spec);
-                if (before.orElse(null) instanceof ClientObject.Service old) {
-                    if (old.options().localTraffic() && !service.options().localTraffic()) {
-                        spec.put(TRAFFIC_POLICY, null);
-                    }
-                    annotations(old).keySet().forEach(name -> annotations.put(name, null));
-                }
-                annotations.putAll(annotations(service));
-            }
-            case ClientObject.EndpointSlice slice -> {
-                content.putAll(slice(owner.key(), slice, pods));
-                if (ownsService.test(slice.service())) {
-                    labels.put(SERVICE_NAME, slice.service().of(owner.key()));
-                }
-                labels.put(ResourceKind.SLICE_MANAGED_BY, ValkeyKind.GROUP);
-                slice.term().ifPresent(term -> annotations.put(TERM, term.number() + " " + term.primary()));
-            }
+        ObjectName name = Names.forClients(owner.key(), object.suffix());
+        return switch (object) {
+            case ClientObject.Service service -> Models.fields(service(owner, name, service, before));
+            case ClientObject.EndpointSlice slice -> slice(owner, name, slice, pods, ownsService.test(slice.service()));
             case ClientObject.Connection(SortedMap<String, String> wanted) -> {
-                Map<String, Object> data = new TreeMap<>();
+                Map<String, String> data = new TreeMap<>();
                 if (before.orElse(null) instanceof ClientObject.Connection(SortedMap<String, String> old)) {
                     old.keySet().forEach(key -> data.put(key, null));
                 }
                 data.putAll(wanted);
-                content.put("data", data);
+                yield Models.fields(OwnedObjects.configMap(owner, name, data));
             }
+        };
+    }
+
+    private static Service service(
+            ClusterDeclaration owner, ObjectName name, ClientObject.Service service, Optional<ClientObject> before) {
+        ServiceSpec spec = spec(service);
+        Map<String, String> annotations = new TreeMap<>();
+        if (before.orElse(null) instanceof ClientObject.Service old) {
+            if (old.options().localTraffic() && !service.options().localTraffic()) {
+                spec.setAdditionalProperty(TRAFFIC_POLICY, null);
+            }
+            annotations(old).keySet().forEach(key -> annotations.put(key, null));
         }
-        Map<String, Object> manifest =
-                OwnedObjects.object(kind(object), owner, Names.forClients(owner.key(), object.suffix()), content);
-        return OwnedObjects.withMarks(manifest, labels, annotations);
+        annotations.putAll(annotations(service));
+        return new ServiceBuilder()
+                .withMetadata(OwnedObjects.ownedBy(owner, name)
+                        .withAnnotations(annotations)
+                        .build())
+                .withSpec(spec)
+                .build();
     }
 
     /** Returns a copy of a Service's manifest that asks for this cluster IP. */
@@ -140,24 +144,25 @@ public final class ClientManifests {
         return annotations;
     }
 
-    private static Map<String, Object> spec(ClientObject.Service service) {
-        List<Map<String, Object>> ports = new ArrayList<>();
+    private static ServiceSpec spec(ClientObject.Service service) {
+        ServiceOptions options = service.options();
+        List<ServicePort> ports = new ArrayList<>();
         service.ports().entrySet().stream().sorted(Map.Entry.comparingByValue()).forEach(named -> {
-            Map<String, Object> port = OwnedObjects.port(named.getKey(), named.getValue(), ServerConfig.CLIENT_PORT);
-            fixedNodePort(service.name(), service.options(), ports.size(), named.getValue())
-                    .ifPresent(fixed -> port.put(NODE_PORT, fixed));
+            ServicePort port = OwnedObjects.port(named.getKey(), named.getValue(), ServerConfig.CLIENT_PORT);
+            fixedNodePort(service.name(), options, ports.size(), named.getValue())
+                    .ifPresent(port::setNodePort);
             ports.add(port);
         });
-        Map<String, Object> spec = new TreeMap<>();
-        spec.put("type", service.options().type().word());
-        spec.put("ports", ports);
-        spec.put("loadBalancerSourceRanges", service.options().sourceRanges());
-        spec.put("selector", null);
-        // Kubernetes refuses the removal of a class, and drops it by itself when the type changes.
-        service.options().loadBalancerClass().ifPresent(name -> spec.put("loadBalancerClass", name));
-        if (service.options().localTraffic()) {
-            spec.put(TRAFFIC_POLICY, "Local");
-        }
+        ServiceSpec spec = new ServiceSpecBuilder()
+                .withType(options.type().word())
+                .withPorts(ports)
+                // Kubernetes refuses the removal of a class, and drops it by itself when the type changes.
+                .withLoadBalancerClass(options.loadBalancerClass().orElse(null))
+                .withExternalTrafficPolicy(options.localTraffic() ? "Local" : null)
+                .build();
+        // The model's own fields would leave out an empty list and a null, so a patch would not clear them.
+        spec.setAdditionalProperty("loadBalancerSourceRanges", options.sourceRanges());
+        spec.setAdditionalProperty("selector", null);
         return spec;
     }
 
@@ -169,8 +174,14 @@ public final class ClientManifests {
                 : options.nodePort().map(first -> first + index);
     }
 
+    /** An EndpointSlice is no model, because a failover waits for its patch, and the first use of a model in a process is slow. */
     private static Map<String, Object> slice(
-            ClusterKey cluster, ClientObject.EndpointSlice slice, Function<NodeName, Optional<PodView>> pods) {
+            ClusterDeclaration owner,
+            ObjectName sliceName,
+            ClientObject.EndpointSlice slice,
+            Function<NodeName, Optional<PodView>> pods,
+            boolean attached) {
+        ClusterKey cluster = owner.key();
         Map<String, Object> fields = new TreeMap<>();
         slice.pods().values().stream().findFirst().ifPresent(ip -> fields.put("addressType", family(ip)));
         fields.put("ports", ports(slice));
@@ -188,7 +199,16 @@ public final class ClientManifests {
             endpoints.add(endpoint);
         });
         fields.put("endpoints", endpoints);
-        return fields;
+        SortedMap<String, String> labels = Markers.labels(cluster);
+        labels.put(ResourceKind.SLICE_MANAGED_BY, ValkeyKind.GROUP);
+        if (attached) {
+            labels.put(SERVICE_NAME, slice.service().of(cluster));
+        }
+        Map<String, String> annotations = new TreeMap<>();
+        slice.term().ifPresent(term -> annotations.put(TERM, term.number() + " " + term.primary()));
+        Map<String, Object> manifest = OwnedObjects.object(ResourceKind.ENDPOINT_SLICE, owner, sliceName, fields);
+        OwnedObjects.metadata(manifest).putAll(Map.of("labels", labels, "annotations", annotations));
+        return manifest;
     }
 
     /** Returns the word that Kubernetes has for the family of an address. */

@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.TolerationBuilder;
 import java.util.List;
@@ -61,12 +62,10 @@ public final class MoverPod {
     private MoverPod() {}
 
     /** Returns the Secret with the mover's password. */
-    public static Map<String, Object> login(ClusterDeclaration owner, MoverUser user, SecretText password) {
-        return OwnedObjects.object(
-                ResourceKind.SECRET,
-                owner,
-                Names.moverLogin(owner.key(), user),
-                Map.of("type", "Opaque", "data", Map.of(MoverFiles.PASSWORD, OwnedObjects.base64(password.reveal()))));
+    public static Secret login(ClusterDeclaration owner, MoverUser user, SecretText password) {
+        Map<String, String> data = Map.of(MoverFiles.PASSWORD, OwnedObjects.base64(password.reveal()));
+        return OwnedObjects.secret(owner, Names.moverLogin(owner.key(), user), data)
+                .build();
     }
 
     /**

@@ -19,9 +19,20 @@ import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.ServicePortBuilder;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,16 +61,18 @@ public final class OwnedObjects {
      *
      * @param namesUnready lists all members, for the time in which a primary serves although its kubelet is silent
      */
-    public static Map<String, Object> service(ClusterDeclaration owner, boolean namesUnready) {
-        Map<String, Object> client = port(CLIENT_PORT_NAME, ServerConfig.CLIENT_PORT, ServerConfig.CLIENT_PORT);
-        Map<String, Object> bus = port(BUS_PORT_NAME, ServerConfig.BUS_PORT, ServerConfig.BUS_PORT);
-        Map<String, Object> spec = new TreeMap<>();
-        spec.put("type", "ClusterIP");
-        spec.put("clusterIP", "None");
-        spec.put("publishNotReadyAddresses", namesUnready);
-        spec.put("selector", Markers.selector(owner.key()));
-        spec.put("ports", List.of(client, bus));
-        return object(ResourceKind.SERVICE, owner, Names.service(owner.key()), Map.of("spec", spec));
+    public static Service service(ClusterDeclaration owner, boolean namesUnready) {
+        return new ServiceBuilder()
+                .withMetadata(ownedBy(owner, Names.service(owner.key())).build())
+                .withNewSpec()
+                .withType("ClusterIP")
+                .withClusterIP("None")
+                .withPublishNotReadyAddresses(namesUnready)
+                .withSelector(Markers.selector(owner.key()))
+                .addToPorts(port(CLIENT_PORT_NAME, ServerConfig.CLIENT_PORT, ServerConfig.CLIENT_PORT))
+                .addToPorts(port(BUS_PORT_NAME, ServerConfig.BUS_PORT, ServerConfig.BUS_PORT))
+                .endSpec()
+                .build();
     }
 
     /** True if {@code service} has everything that {@link #service} sets. */
@@ -74,22 +87,22 @@ public final class OwnedObjects {
     }
 
     /** The ConfigMap with {@code valkey.conf}. */
-    public static Map<String, Object> serverConfig(ClusterDeclaration owner, String content) {
-        return object(
-                ResourceKind.CONFIG_MAP,
-                owner,
-                Names.serverConfig(owner.key()),
-                Map.of("data", Map.of(Names.CONFIG_KEY, content)));
+    public static ConfigMap serverConfig(ClusterDeclaration owner, String content) {
+        return configMap(owner, Names.serverConfig(owner.key()), Map.of(Names.CONFIG_KEY, content));
     }
 
-    /** The Secret with the internal users' passwords. */
-    public static Map<String, Object> credentials(ClusterDeclaration owner, Credentials credentials) {
-        return object(
-                ResourceKind.SECRET,
-                owner,
-                Names.credentials(owner.key()),
-                // Immutable, because an edit would lock the operator out.
-                Map.of("type", "Opaque", "immutable", true, "data", credentialsData(credentials)));
+    static ConfigMap configMap(ClusterDeclaration owner, ObjectName name, Map<String, String> data) {
+        return new ConfigMapBuilder()
+                .withMetadata(ownedBy(owner, name).build())
+                .withData(data)
+                .build();
+    }
+
+    /** The Secret with the internal users' passwords. It is immutable, because an edit would lock the operator out. */
+    public static Secret credentials(ClusterDeclaration owner, Credentials credentials) {
+        return secret(owner, Names.credentials(owner.key()), credentialsData(credentials))
+                .withImmutable(true)
+                .build();
     }
 
     /** The {@code data} of the Secret with the internal users' passwords. */
@@ -105,63 +118,73 @@ public final class OwnedObjects {
     }
 
     /** The Secret with both sets of passwords while they are rotated. */
-    public static Map<String, Object> rotation(ClusterDeclaration owner, Rotation rotation) {
+    public static Secret rotation(ClusterDeclaration owner, Rotation rotation) {
         SortedMap<String, String> data = new TreeMap<>(credentialsData(rotation.next()));
         credentialsData(rotation.previous()).forEach((key, value) -> data.put(Names.PREVIOUS + key, value));
-        return object(
-                ResourceKind.SECRET,
-                owner,
-                Names.rotation(owner.key()),
-                Map.of("type", "Opaque", "immutable", true, "data", data));
+        return secret(owner, Names.rotation(owner.key()), data)
+                .withImmutable(true)
+                .build();
     }
 
     /**
      * The Secret with the files that users and peers log in by, which pods mount. It also holds a copy of the internal
      * users' passwords, which pods don't mount.
      */
-    public static Map<String, Object> access(
-            ClusterDeclaration owner, AclFile content, Optional<Credentials> credentials) {
+    public static Secret access(ClusterDeclaration owner, AclFile content, Optional<Credentials> credentials) {
         SortedMap<String, String> data = new TreeMap<>();
         data.put(Names.USERS_KEY, base64(content.users()));
         data.put(Names.REPLICATION_KEY, base64(content.replication()));
         content.further().forEach((key, text) -> data.put(key, base64(text)));
         credentials.ifPresent(passwords -> data.putAll(credentialsData(passwords)));
-        return object(ResourceKind.SECRET, owner, Names.access(owner.key()), Map.of("type", "Opaque", "data", data));
+        return secret(owner, Names.access(owner.key()), data).build();
     }
 
     /** The Secret with a generated password. It has no owner, because it may have to outlive the cluster, as its volumes do. */
-    public static Map<String, Object> generatedPassword(ClusterDeclaration owner, SecretText password) {
-        Map<String, Object> secret =
-                secret(owner, Names.generatedPassword(owner.key()), "Opaque", Map.of(Password.KEY, password.reveal()));
-        metadata(secret).remove("ownerReferences");
-        metadata(secret)
-                .put("annotations", Metadata.defaults(ObjectRef.Kind.CLAIM).annotations());
-        return secret;
+    public static Secret generatedPassword(ClusterDeclaration owner, SecretText password) {
+        return secret(owner, Names.generatedPassword(owner.key()), encoded(Map.of(Password.KEY, password.reveal())))
+                .editMetadata()
+                .withOwnerReferences(List.of())
+                .withAnnotations(Metadata.defaults(ObjectRef.Kind.CLAIM).annotations())
+                .endMetadata()
+                .build();
     }
 
     /** The Secret for applications. */
-    public static Map<String, Object> binding(ClusterDeclaration owner, Catalog.Secret content) {
-        return secret(owner, Names.binding(owner.key()), BINDING_TYPE, content.data());
+    public static Secret binding(ClusterDeclaration owner, Catalog.Secret content) {
+        return secret(owner, Names.binding(owner.key()), encoded(content.data()))
+                .withType(BINDING_TYPE)
+                .build();
+    }
+
+    /** Returns a Secret of the type Opaque. The values of {@code data} are in Base64. */
+    public static SecretBuilder secret(ClusterDeclaration owner, ObjectName name, Map<String, String> data) {
+        return new SecretBuilder()
+                .withMetadata(ownedBy(owner, name).build())
+                .withType("Opaque")
+                .withData(data);
     }
 
     /** Each value has a character for each byte. */
-    private static Map<String, Object> secret(
-            ClusterDeclaration owner, ObjectName name, String type, Map<String, String> values) {
+    private static Map<String, String> encoded(Map<String, String> values) {
         SortedMap<String, String> data = new TreeMap<>(values);
         data.replaceAll((_, bytes) -> Base64.getEncoder().encodeToString(bytes.getBytes(StandardCharsets.ISO_8859_1)));
-        return object(ResourceKind.SECRET, owner, name, Map.of("type", type, "data", data));
+        return data;
     }
 
     /**
      * The PodDisruptionBudget. It sets {@code minAvailable} as a number and not {@code maxUnavailable}. Kubernetes
      * computes the latter from the owner's scale subresource, and ours counts shards, not pods.
      */
-    public static Map<String, Object> disruptionBudget(ClusterDeclaration owner, int minAvailable) {
-        Map<String, Object> spec = Map.of(
-                "minAvailable", minAvailable,
-                "unhealthyPodEvictionPolicy", EVICTION_POLICY,
-                "selector", Map.of("matchLabels", Markers.selector(owner.key())));
-        return object(ResourceKind.DISRUPTION_BUDGET, owner, Names.disruptionBudget(owner.key()), Map.of("spec", spec));
+    public static PodDisruptionBudget disruptionBudget(ClusterDeclaration owner, int minAvailable) {
+        return new PodDisruptionBudgetBuilder()
+                .withMetadata(
+                        ownedBy(owner, Names.disruptionBudget(owner.key())).build())
+                .withNewSpec()
+                .withNewMinAvailable(minAvailable)
+                .withUnhealthyPodEvictionPolicy(EVICTION_POLICY)
+                .withSelector(PodPlacement.matching(Markers.selector(owner.key())))
+                .endSpec()
+                .build();
     }
 
     /**
@@ -171,6 +194,22 @@ public final class OwnedObjects {
         KubeObject spec = budget.at("spec");
         return spec.hasText("unhealthyPodEvictionPolicy", EVICTION_POLICY)
                 && spec.at("selector").texts("matchLabels").equals(Markers.selector(keyOf(budget)));
+    }
+
+    /**
+     * Returns a merge patch for an object that can't be applied. An apply keeps what others have added, and the API
+     * server refuses some combinations. Examples are two ports with the same name, or {@code minAvailable} beside
+     * {@code maxUnavailable}. A merge patch replaces whole lists, and its nulls remove fields.
+     */
+    public static SortedMap<String, Object> mergePatch(ResourceKind kind, SortedMap<String, Object> body) {
+        SortedMap<String, Object> mergePatch = new TreeMap<>(body);
+        if (kind == ResourceKind.DISRUPTION_BUDGET && body.get("spec") instanceof Map<?, ?> spec) {
+            Map<Object, Object> budget = new HashMap<>(spec);
+            // A null removes the field.
+            budget.put("maxUnavailable", null);
+            mergePatch.put("spec", budget);
+        }
+        return mergePatch;
     }
 
     /** The ValkeyNode of a member. */
@@ -202,7 +241,7 @@ public final class OwnedObjects {
                 .endOwnerReference();
     }
 
-    /** An object owned by {@code owner}, with the common labels and {@code content} beside its metadata. */
+    /** An object without a model, owned by {@code owner}, with the common labels and {@code content} beside its metadata. */
     public static Map<String, Object> object(
             ResourceKind kind, ClusterDeclaration owner, ObjectName name, Map<String, Object> content) {
         SortedMap<String, Object> metadata = new TreeMap<>();
@@ -214,13 +253,6 @@ public final class OwnedObjects {
         object.put("apiVersion", kind.apiVersion());
         object.put("kind", kind.kind());
         object.put("metadata", metadata);
-        return object;
-    }
-
-    /** Replaces the labels that {@link #object} set, and adds annotations. */
-    static Map<String, Object> withMarks(
-            Map<String, Object> object, Map<String, String> labels, Map<String, ?> annotations) {
-        metadata(object).putAll(Map.of("labels", labels, "annotations", annotations));
         return object;
     }
 
@@ -255,9 +287,13 @@ public final class OwnedObjects {
                 object.objectName().namespace(), object.objectName().name());
     }
 
-    /** Returns a port of a Service. It can be changed. */
-    static Map<String, Object> port(String name, int number, int targetPort) {
-        return new TreeMap<>(Map.of("name", name, "port", number, "targetPort", targetPort, "protocol", "TCP"));
+    static ServicePort port(String name, int number, int targetPort) {
+        return new ServicePortBuilder()
+                .withName(name)
+                .withPort(number)
+                .withNewTargetPort(targetPort)
+                .withProtocol("TCP")
+                .build();
     }
 
     private static boolean hasPort(KubeObject spec, String name, int number) {

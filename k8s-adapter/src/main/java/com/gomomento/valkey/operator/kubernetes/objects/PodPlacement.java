@@ -30,6 +30,7 @@ import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
 import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 
 /** Tells the scheduler where a member may run, and where it should. */
@@ -238,6 +239,10 @@ final class PodPlacement {
         }
         constraints.add(constraint(HOST, "ScheduleAnyway", shard));
         return constraints;
+    }
+
+    static LabelSelector matching(Map<String, String> labels) {
+        return new LabelSelectorBuilder().withMatchLabels(labels).build();
     }
 
     /** Selects the pods with these labels, except the member that {@code member} replaces. */

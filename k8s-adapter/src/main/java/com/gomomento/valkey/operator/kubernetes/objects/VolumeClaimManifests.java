@@ -11,9 +11,14 @@ import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.VolumeResourceRequirements;
+import io.fabric8.kubernetes.api.model.VolumeResourceRequirementsBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,23 +40,33 @@ public final class VolumeClaimManifests {
     public record Seen(Optional<String> cluster, Decoded<Volume> volume, boolean madeByHand) {}
 
     /** Returns the claim of a new member. */
-    public static Map<String, Object> claim(
+    public static PersistentVolumeClaim claim(
             ClusterDeclaration owner, CreateMember member, ObjectName name, MemberVolume.Empty volume) {
-        Map<String, Object> spec = new TreeMap<>(Map.of(
-                "accessModes", List.of("ReadWriteOnce"),
-                "resources", request(volume.storage().size())));
-        volume.storage().className().ifPresent(className -> spec.put("storageClassName", className));
-        Map<String, Object> claim = OwnedObjects.object(ResourceKind.CLAIM, owner, name, Map.of("spec", spec));
-        OwnedObjects.metadata(claim)
-                .put("ownerReferences", volume.owned() ? List.of(ownerReference(owner)) : List.of());
-        Map<String, String> notes =
-                VolumeNotes.ofNew(owner.uid(), member.spec().reach().mode(), member.name(), volume.storage());
-        return OwnedObjects.withMarks(claim, Markers.labels(owner.key(), member.shard()), notes);
+        ObjectMetaBuilder metadata = OwnedObjects.ownedBy(owner, name)
+                .withLabels(Markers.labels(owner.key(), member.shard()))
+                .withAnnotations(
+                        VolumeNotes.ofNew(owner.uid(), member.spec().reach().mode(), member.name(), volume.storage()));
+        if (volume.owned()) {
+            // As in ownerReference, the cluster is not the claim's controller.
+            metadata.editFirstOwnerReference().withController(null).endOwnerReference();
+        } else {
+            metadata.withOwnerReferences(List.of());
+        }
+        return new PersistentVolumeClaimBuilder()
+                .withMetadata(metadata.build())
+                .withNewSpec()
+                .withAccessModes("ReadWriteOnce")
+                .withResources(request(volume.storage().size()))
+                .withStorageClassName(volume.storage().className().orElse(null))
+                .endSpec()
+                .build();
     }
 
     /** Returns {@code spec.resources} of a claim of this size. */
-    public static Map<String, Object> request(String size) {
-        return Map.of("requests", Map.of("storage", size));
+    public static VolumeResourceRequirements request(String size) {
+        return new VolumeResourceRequirementsBuilder()
+                .addToRequests("storage", new Quantity(size))
+                .build();
     }
 
     /**

@@ -160,7 +160,6 @@ public final class BackupWriter implements BackupPort {
             ActionResult login = writer.apply(
                     ResourceKind.SECRET,
                     owner,
-                    Names.moverLogin(owner.key(), user),
                     MoverPod.login(owner, user, task.servers().get().password()));
             if (login instanceof ActionResult.Rejected || login instanceof ActionResult.Unknown) {
                 return login;
@@ -169,7 +168,6 @@ public final class BackupWriter implements BackupPort {
         return MoverPodCreation.create(
                 writer,
                 owner,
-                Names.mover(owner.key(), user),
                 PodSizes.ofMover(task, owner.moverResources()),
                 (cluster, resources, fixedIds) ->
                         MoverPod.pod(cluster, task, known, environment, resources, fixedIds, silentNodes.names()));

@@ -82,11 +82,7 @@ public record BusPolicies(
 
     @Override
     public ActionResult write(ClusterDeclaration owner) {
-        return writer.apply(
-                ResourceKind.NETWORK_POLICY,
-                owner,
-                BusPolicyManifest.name(owner.key()),
-                BusPolicyManifest.of(owner, operatorNamespace));
+        return writer.apply(ResourceKind.NETWORK_POLICY, owner, BusPolicyManifest.of(owner, operatorNamespace));
     }
 
     @Override

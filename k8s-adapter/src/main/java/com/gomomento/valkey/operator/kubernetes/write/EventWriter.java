@@ -8,9 +8,13 @@ import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import io.fabric8.kubernetes.api.model.EventBuilder;
+import io.fabric8.kubernetes.api.model.EventSourceBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
@@ -90,22 +94,24 @@ public final class EventWriter implements AutoCloseable {
         ClusterKey key = owner.key();
         String path = "/api/v1/namespaces/" + key.namespace() + "/events";
         String name = key.name() + "." + entry.id();
-        Map<String, Object> cluster = Map.of(
-                "apiVersion", ValkeyKind.API_VERSION,
-                "kind", ValkeyKind.CLUSTER.kind(),
-                "namespace", key.namespace(),
-                "name", key.name(),
-                "uid", owner.uid());
-        Map<String, Object> body = Map.of(
-                "metadata", Map.of("name", name),
-                "involvedObject", cluster,
-                "source", Map.of("component", Markers.OPERATOR),
-                "type", event.warning() ? "Warning" : "Normal",
-                "reason", event.reason(),
-                "message", entry.message(),
-                "count", entry.count(),
-                "firstTimestamp", entry.firstAt().toString(),
-                "lastTimestamp", now.toString());
+        Map<String, Object> body = Models.fields(new EventBuilder()
+                .withMetadata(new ObjectMetaBuilder().withName(name).build())
+                .withNewInvolvedObject()
+                .withApiVersion(ValkeyKind.API_VERSION)
+                .withKind(ValkeyKind.CLUSTER.kind())
+                .withNamespace(key.namespace())
+                .withName(key.name())
+                .withUid(owner.uid())
+                .endInvolvedObject()
+                .withSource(
+                        new EventSourceBuilder().withComponent(Markers.OPERATOR).build())
+                .withType(event.warning() ? "Warning" : "Normal")
+                .withReason(event.reason())
+                .withMessage(entry.message())
+                .withCount(entry.count())
+                .withFirstTimestamp(entry.firstAt().toString())
+                .withLastTimestamp(now.toString())
+                .build());
         Answer answer = entry.count() > 1 ? api.merge(path + "/" + name, body) : api.post(path, body);
         if (entry.count() > 1 && answer.notFound()) {
             // The Event has expired, or its first write was lost.

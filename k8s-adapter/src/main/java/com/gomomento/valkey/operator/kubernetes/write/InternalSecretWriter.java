@@ -17,6 +17,7 @@ import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -45,7 +46,6 @@ public record InternalSecretWriter(OwnedWriter writer, Mirror mirror) {
             case SecretWrite.BeginRotation(Credentials previous) ->
                 create(
                         owner,
-                        rotation,
                         OwnedObjects.rotation(owner, new Rotation(previous, randomCredentials(owner))),
                         _ -> new ActionResult.AlreadyDone());
             case SecretWrite.SwitchCredentials(Credentials next) -> switchTo(owner, next);
@@ -69,7 +69,6 @@ public record InternalSecretWriter(OwnedWriter writer, Mirror mirror) {
         }
         return create(
                 owner,
-                name,
                 OwnedObjects.credentials(owner, next),
                 there -> there.terminating()
                         ? OwnedWriter.terminating(ResourceKind.SECRET, name)
@@ -80,11 +79,9 @@ public record InternalSecretWriter(OwnedWriter writer, Mirror mirror) {
     private ActionResult mount(ClusterDeclaration owner, MountedCertificates content) {
         ObjectName name = Names.certificates(owner.key());
         Optional<String> version = mirror.secrets.get(name).map(Cached::resourceVersion);
-        Map<String, Object> data = new HashMap<>();
+        Map<String, String> data = new HashMap<>();
         content.data().forEach((key, text) -> data.put(key, OwnedObjects.base64(text)));
-        Map<String, Object> secret =
-                OwnedObjects.object(ResourceKind.SECRET, owner, name, Map.of("type", "Opaque", "data", data));
-        return create(owner, name, secret, there -> {
+        return create(owner, OwnedObjects.secret(owner, name, data).build(), there -> {
             if (!version.equals(Optional.of(there.resourceVersion()))) {
                 return new ActionResult.AlreadyDone();
             }
@@ -98,17 +95,14 @@ public record InternalSecretWriter(OwnedWriter writer, Mirror mirror) {
         });
     }
 
-    private ActionResult create(
-            ClusterDeclaration owner,
-            ObjectName name,
-            Map<String, Object> secret,
-            Function<KubeObject, ActionResult> ifThere) {
+    private ActionResult create(ClusterDeclaration owner, Secret secret, Function<KubeObject, ActionResult> ifThere) {
+        ObjectName name = ObjectName.of(secret);
         // A full quota refuses a creation even if the Secret is there.
         if (mirror.secrets.get(name).isPresent()
                 && writer.fetch(ResourceKind.SECRET, name) instanceof Answer.Reply reply
                 && mirror.secrets.read(reply.body()).ownedBy(owner.uid())) {
             return ifThere.apply(reply.body());
         }
-        return writer.create(ResourceKind.SECRET, owner, name, secret).asResult(ifThere);
+        return writer.create(ResourceKind.SECRET, owner, secret).asResult(ifThere);
     }
 }

@@ -60,23 +60,14 @@ public final class KubernetesActions {
         return switch (action) {
             case KubernetesAction.ApplyService _ -> applyService(owner);
             case KubernetesAction.ApplyServerConfig(String content) ->
-                writer.apply(
-                        ResourceKind.CONFIG_MAP,
-                        owner,
-                        Names.serverConfig(owner.key()),
-                        OwnedObjects.serverConfig(owner, content));
+                writer.apply(ResourceKind.CONFIG_MAP, owner, OwnedObjects.serverConfig(owner, content));
             case KubernetesAction.ApplyAclFile(var content) ->
                 writer.apply(
                         ResourceKind.SECRET,
                         owner,
-                        Names.access(owner.key()),
                         OwnedObjects.access(owner, emptyingTheRest(content, owner), credentials(owner)));
             case KubernetesAction.ApplyDisruptionBudget(int minAvailable) ->
-                writer.apply(
-                        ResourceKind.DISRUPTION_BUDGET,
-                        owner,
-                        Names.disruptionBudget(owner.key()),
-                        OwnedObjects.disruptionBudget(owner, minAvailable));
+                writer.apply(ResourceKind.DISRUPTION_BUDGET, owner, OwnedObjects.disruptionBudget(owner, minAvailable));
             case KubernetesAction.CreateCredentials _ -> createCredentials(owner);
             case CreateMember member -> members.create(owner, member);
             case DeletePod pod -> deletePod(owner, pod);
@@ -92,8 +83,7 @@ public final class KubernetesActions {
                 .get(ObjectName.of(owner.key()))
                 .filter(cluster -> cluster.value().servesUnready())
                 .isPresent();
-        return writer.apply(
-                ResourceKind.SERVICE, owner, Names.service(owner.key()), OwnedObjects.service(owner, namesUnready));
+        return writer.apply(ResourceKind.SERVICE, owner, OwnedObjects.service(owner, namesUnready));
     }
 
     /** An apply removes only the keys that an earlier apply has set. So a text that is no longer wanted is overwritten. */
@@ -130,8 +120,7 @@ public final class KubernetesActions {
 
     /** Creates the Secret, or adds only the keys it lacks. Passwords in it stay, because running servers use them. */
     private ActionResult createCredentials(ClusterDeclaration owner, Credentials credentials) {
-        ObjectName name = Names.credentials(owner.key());
-        return writer.create(ResourceKind.SECRET, owner, name, OwnedObjects.credentials(owner, credentials))
+        return writer.create(ResourceKind.SECRET, owner, OwnedObjects.credentials(owner, credentials))
                 .asResult(secret -> completeCredentials(owner, secret, credentials));
     }
 

@@ -6,11 +6,12 @@ import com.gomomento.valkey.operator.core.reconcile.Leadership;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import java.time.InstantSource;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,10 +21,6 @@ import java.util.stream.Collectors;
 /** Reads and writes the Lease in the namespace of the operator's own pod, which is {@code self}. */
 public record Leases(ApiServer api, ObjectName self, InstantSource clock, OnlyOperator only) implements LeasePort {
     private static final String SILENT_SERVERS = Markers.PREFIX + "silent-servers";
-
-    /** Kubernetes demands exactly six digits after the seconds. */
-    private static final DateTimeFormatter MICRO_TIME =
-            new DateTimeFormatterBuilder().appendInstant(6).toFormatter();
 
     /** The successor of an operator is Ready within this time. */
     private static final long STARTING_SECONDS = 60;
@@ -35,23 +32,18 @@ public record Leases(ApiServer api, ObjectName self, InstantSource clock, OnlyOp
 
     @Override
     public Optional<Lease> replace(Lease seen, String holder, long silentServers) {
-        Map<String, Object> body = Map.of(
-                "metadata",
-                Map.of(
-                        "name",
-                        Markers.OPERATOR,
-                        "resourceVersion",
-                        seen.version(),
-                        "annotations",
-                        Map.of(SILENT_SERVERS, Long.toString(silentServers))),
-                "spec",
-                Map.of(
-                        "holderIdentity",
-                        holder,
-                        "leaseDurationSeconds",
-                        Leadership.DURATION.toSeconds(),
-                        "renewTime",
-                        MICRO_TIME.format(clock.instant())));
+        Map<String, Object> body = Models.fields(new LeaseBuilder()
+                .withNewMetadata()
+                .withName(Markers.OPERATOR)
+                .withResourceVersion(seen.version())
+                .addToAnnotations(SILENT_SERVERS, Long.toString(silentServers))
+                .endMetadata()
+                .withNewSpec()
+                .withHolderIdentity(holder)
+                .withLeaseDurationSeconds((int) Leadership.DURATION.toSeconds())
+                .withRenewTime(clock.instant().atZone(ZoneOffset.UTC))
+                .endSpec()
+                .build());
         Answer answer =
                 seen.equals(Lease.NONE) ? api.post(path(), body) : api.merge(path() + "/" + Markers.OPERATOR, body);
         return answer.successful() ? lease(answer) : read();

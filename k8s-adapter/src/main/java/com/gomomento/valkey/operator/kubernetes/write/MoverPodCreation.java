@@ -2,8 +2,6 @@ package com.gomomento.valkey.operator.kubernetes.write;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.port.ActionResult;
-import com.gomomento.valkey.operator.kubernetes.http.Models;
-import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.PodSizes;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
@@ -21,21 +19,17 @@ final class MoverPodCreation {
     }
 
     /** Tries one size after the other. Only a refusal leads to another try, because after any other answer the pod may exist. */
-    static ActionResult create(
-            OwnedWriter writer, ClusterDeclaration owner, ObjectName name, PodSizes sizes, Template template) {
+    static ActionResult create(OwnedWriter writer, ClusterDeclaration owner, PodSizes sizes, Template template) {
         Creation creation = PodIdentity.orEarlier(
                 writer,
                 owner,
                 cluster -> PodCreation.withAllowedIds(
                         cluster,
                         fixedIds -> writer.create(
-                                ResourceKind.MOVER,
-                                cluster,
-                                name,
-                                Models.fields(template.pod(cluster, sizes.resources(), fixedIds)))));
+                                ResourceKind.MOVER, cluster, template.pod(cluster, sizes.resources(), fixedIds))));
         ActionResult result = creation.asResult(_ -> new ActionResult.AlreadyDone());
         Optional<PodSizes> others =
                 result instanceof ActionResult.Rejected(String words) ? sizes.after(words) : Optional.empty();
-        return others.map(next -> create(writer, owner, name, next, template)).orElse(result);
+        return others.map(next -> create(writer, owner, next, template)).orElse(result);
     }
 }

@@ -9,13 +9,14 @@ import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.NewObjectMetadata;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
 import com.gomomento.valkey.operator.kubernetes.objects.ServerLimitsReader;
 import com.gomomento.valkey.operator.kubernetes.objects.VolumeClaimManifests;
-import java.util.HashMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +88,10 @@ public final class OwnedWriter {
         return answer.alreadyExists() ? existing(kind, owner, name) : new Creation.Failed(result(kind, answer));
     }
 
+    Creation create(ResourceKind kind, ClusterDeclaration owner, HasMetadata object) {
+        return create(kind, owner, ObjectName.of(object), Models.fields(object));
+    }
+
     /** Sends a new object with the cluster's common labels and annotations, and stores it in the mirror if it was created. */
     Answer post(ResourceKind kind, ClusterDeclaration owner, String namespace, Map<String, ?> body) {
         Answer answer = api.post(
@@ -114,6 +119,10 @@ public final class OwnedWriter {
         return create(kind, owner, name, body)
                 .asResult(object ->
                         object.has(body) ? new ActionResult.AlreadyDone() : applyOver(kind, name, object.uid(), body));
+    }
+
+    ActionResult apply(ResourceKind kind, ClusterDeclaration owner, HasMetadata object) {
+        return apply(kind, owner, ObjectName.of(object), Models.fields(object));
     }
 
     /** Changes only the given fields, and only if the object still has the UID in {@code metadata}. */
@@ -321,25 +330,9 @@ public final class OwnedWriter {
         Optional<String> before = knownVersion(kind, name);
         Answer answer = api.apply(kind.path(name) + MANAGER + "&force=true", guarded);
         if (answer.code() == UNPROCESSABLE) {
-            answer = api.merge(kind.path(name) + MANAGER, mergePatch(kind, guarded));
+            answer = api.merge(kind.path(name) + MANAGER, OwnedObjects.mergePatch(kind, guarded));
         }
         return written(kind, name, body, before, answer);
-    }
-
-    /**
-     * Returns a merge patch for an object that can't be applied. An apply keeps what others have added, and the API
-     * server refuses some combinations. Examples are two ports with the same name, or {@code minAvailable} beside
-     * {@code maxUnavailable}. A merge patch replaces whole lists, and its nulls remove fields.
-     */
-    private static SortedMap<String, Object> mergePatch(ResourceKind kind, SortedMap<String, Object> body) {
-        SortedMap<String, Object> mergePatch = new TreeMap<>(body);
-        if (kind == ResourceKind.DISRUPTION_BUDGET && body.get("spec") instanceof Map<?, ?> spec) {
-            Map<Object, Object> budget = new HashMap<>(spec);
-            // A null removes the field.
-            budget.put("maxUnavailable", null);
-            mergePatch.put("spec", budget);
-        }
-        return mergePatch;
     }
 
     /** Must be asked before a write, because the watch may bring the new version earlier than the answer does. */

@@ -8,13 +8,13 @@ import com.gomomento.valkey.operator.core.port.PasswordPort;
 import com.gomomento.valkey.operator.kubernetes.cache.Cached;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Writes the Secret with a generated password, and the Secret for applications. */
@@ -26,7 +26,7 @@ public record PasswordWriter(OwnedWriter writer) implements PasswordPort {
                 ResourceKind.SECRET,
                 owner,
                 owner.key().namespace(),
-                OwnedObjects.generatedPassword(owner, known.orElseGet(InternalSecretWriter::password)));
+                Models.fields(OwnedObjects.generatedPassword(owner, known.orElseGet(InternalSecretWriter::password))));
         return answer.alreadyExists()
                 ? new ActionResult.AlreadyDone()
                 : OwnedWriter.result(ResourceKind.SECRET, answer);
@@ -48,8 +48,9 @@ public record PasswordWriter(OwnedWriter writer) implements PasswordPort {
             return OwnedWriter.foreign(ResourceKind.SECRET, name);
         }
         Map<String, Object> metadata = Map.of("uid", secret.uid(), "resourceVersion", secret.resourceVersion());
-        Object data = OwnedObjects.generatedPassword(owner, password).get("data");
-        return writer.merge(ResourceKind.SECRET, name, "", metadata, Map.of("data", Objects.requireNonNull(data)));
+        Map<String, String> data =
+                OwnedObjects.generatedPassword(owner, password).getData();
+        return writer.merge(ResourceKind.SECRET, name, "", metadata, Map.of("data", data));
     }
 
     @Override
@@ -75,8 +76,7 @@ public record PasswordWriter(OwnedWriter writer) implements PasswordPort {
 
     @Override
     public ActionResult writeBinding(ClusterDeclaration owner, Catalog.Secret content) {
-        return writer.apply(
-                ResourceKind.SECRET, owner, Names.binding(owner.key()), OwnedObjects.binding(owner, content));
+        return writer.apply(ResourceKind.SECRET, owner, OwnedObjects.binding(owner, content));
     }
 
     @Override

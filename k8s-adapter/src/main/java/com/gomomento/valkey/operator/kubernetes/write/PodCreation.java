@@ -5,8 +5,6 @@ import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
-import com.gomomento.valkey.operator.kubernetes.http.Models;
-import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.PodTemplate;
@@ -41,15 +39,12 @@ final class PodCreation {
         } else {
             logsIn = false;
         }
-        ObjectName name = Names.member(owner.key(), member.name());
         return withAllowedIds(owner, fixedIds -> {
             Pod pod = PodTemplate.pod(owner, member, mount, fixedIds, logsIn);
             return writer.create(
                     ResourceKind.POD,
                     owner,
-                    name,
-                    Models.fields(avoided.map(machine -> PodTemplate.awayFrom(machine, pod))
-                            .orElse(pod)));
+                    avoided.map(machine -> PodTemplate.awayFrom(machine, pod)).orElse(pod));
         });
     }
 

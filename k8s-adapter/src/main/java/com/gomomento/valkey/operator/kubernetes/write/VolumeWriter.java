@@ -16,6 +16,7 @@ import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
@@ -72,7 +73,7 @@ public record VolumeWriter(ApiServer api, Mirror mirror, OwnedWriter writer, Mov
             return taken instanceof ActionResult.Applied ? Optional.empty() : Optional.of(taken);
         }
         ObjectName name = name(owner, claim);
-        Map<String, Object> manifest = VolumeClaimManifests.claim(owner, member, name, volume);
+        Map<String, Object> manifest = Models.fields(VolumeClaimManifests.claim(owner, member, name, volume));
         Answer answer = writer.post(ResourceKind.CLAIM, owner, name.namespace(), manifest);
         if (answer.successful()) {
             return Optional.empty();
@@ -116,7 +117,7 @@ public record VolumeWriter(ApiServer api, Mirror mirror, OwnedWriter writer, Mov
                 owner,
                 grow.volume(),
                 Map.of("annotations", Map.of(VolumeNotes.RESIZED_AT, resizedAt)),
-                Map.of("spec", Map.of("resources", VolumeClaimManifests.request(grow.size()))),
+                Map.of("spec", Map.of("resources", Models.fields(VolumeClaimManifests.request(grow.size())))),
                 now -> now.requestedBytes() >= Storage.bytes(grow.size()).orElse(0L));
     }
 
@@ -183,7 +184,6 @@ public record VolumeWriter(ApiServer api, Mirror mirror, OwnedWriter writer, Mov
         return MoverPodCreation.create(
                 writer,
                 owner,
-                Names.volumeReader(owner.key(), read.volume().name()),
                 PodSizes.ofReader(read.serverSize()),
                 (cluster, resources, fixedIds) -> VolumePods.reader(cluster, read, known, resources, fixedIds));
     }

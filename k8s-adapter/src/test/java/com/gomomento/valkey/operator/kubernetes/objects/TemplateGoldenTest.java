@@ -97,8 +97,8 @@ class TemplateGoldenTest {
 
     @Test
     void theCreatedObjectsCountAsUpToDate() {
-        KubeObject service = new KubeObject(OwnedObjects.service(Fixtures.declaration(), false));
-        KubeObject budget = new KubeObject(OwnedObjects.disruptionBudget(Fixtures.declaration(), 5));
+        KubeObject service = new KubeObject(Models.fields(OwnedObjects.service(Fixtures.declaration(), false)));
+        KubeObject budget = new KubeObject(Models.fields(OwnedObjects.disruptionBudget(Fixtures.declaration(), 5)));
 
         assertThat(MirrorEntries.service(service).upToDate()).isTrue();
         assertThat(MirrorEntries.budget(budget).minAvailable()).hasValue(5);
@@ -107,7 +107,7 @@ class TemplateGoldenTest {
     /** It lets a drain evict every pod that is not Ready, so the operator must write it anew. */
     @Test
     void theBudgetOfAnEarlierReleaseIsOutOfDate() {
-        Map<String, Object> budget = new HashMap<>(OwnedObjects.disruptionBudget(Fixtures.declaration(), 5));
+        Map<String, Object> budget = Models.fields(OwnedObjects.disruptionBudget(Fixtures.declaration(), 5));
         Map<Object, Object> spec = new HashMap<>((Map<?, ?>) budget.getOrDefault("spec", Map.of()));
         spec.put("unhealthyPodEvictionPolicy", "AlwaysAllow");
         budget.put("spec", spec);

@@ -25,6 +25,7 @@ import com.gomomento.valkey.operator.kubernetes.http.Json;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.io.IOException;
@@ -128,13 +129,13 @@ class VolumePodsTest {
 
     private static VolumeReader reader(String status) throws IOException {
         CreateMember member = Fixtures.member(Placement.ANYWHERE, Map.of());
-        Map<String, Object> claim = VolumeClaimManifests.claim(
+        PersistentVolumeClaim claim = VolumeClaimManifests.claim(
                 Fixtures.declaration(),
                 member,
                 new ObjectName("shop", CLAIM),
                 new MemberVolume.Empty(Storage.of("1Gi"), false, Optional.empty()));
-        Volume volume = Mirror.readable(
-                        VolumeClaimManifests.read(new KubeObject(claim)).volume())
+        Volume volume = Mirror.readable(VolumeClaimManifests.read(new KubeObject(Models.fields(claim)))
+                        .volume())
                 .orElseThrow();
         MoverReader.Seen seen = MoverReader.read(with(
                 VolumePods.reader(

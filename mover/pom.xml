@@ -20,7 +20,7 @@
       <artifactId>valkey-operator-core</artifactId>
     </dependency>
     <dependency>
-      <!-- For its package tls alone. -->
+      <!-- For its packages tls and protocol alone. -->
       <groupId>com.gomomento.valkey.operator</groupId>
       <artifactId>valkey-operator-valkey-adapter</artifactId>
       <exclusions>

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.valkey;
 
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -78,7 +79,7 @@ class FalseServersTest {
         private void serve(Socket client, Answer answer) {
             try (client) {
                 client.setTcpNoDelay(true);
-                InputStream in = new BufferedInputStream(client.getInputStream());
+                RespReader in = new RespReader(client.getInputStream());
                 while (Resp.read(in, ISO_8859_1) instanceof Reply.Items(List<Reply> words)) {
                     String command = words.stream()
                             .limit(2)

@@ -10,6 +10,16 @@ public record SlotRange(int first, int last) {
         }
     }
 
+    /**
+     * Reads the form of {@link #toString}.
+     *
+     * @throws IllegalArgumentException if the text has another form
+     */
+    public static SlotRange parse(String text) {
+        String[] ends = text.split("-", 2);
+        return new SlotRange(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]));
+    }
+
     /** Returns the number of slots, 1 or more. */
     public int size() {
         return last - first + 1;

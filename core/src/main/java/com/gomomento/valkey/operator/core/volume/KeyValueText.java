@@ -99,8 +99,7 @@ final class KeyValueText {
                     .forEach(slot -> ranges.add(new SlotRange(slot, slot)));
         } else if (!text.isEmpty()) {
             for (String range : text.split(",", -1)) {
-                String[] ends = range.split("-", 2);
-                ranges.add(new SlotRange(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])));
+                ranges.add(SlotRange.parse(range));
             }
         }
         return SlotSet.of(ranges);

@@ -125,8 +125,7 @@ final class BackupDecoder {
 
     private static SlotSet slots(String text) {
         return SlotSet.of(Stream.of(text.split(","))
-                .map(range -> range.split("-", 2))
-                .map(ends -> new SlotRange(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])))
+                .map(SlotRange::parse)
                 .toList());
     }
 

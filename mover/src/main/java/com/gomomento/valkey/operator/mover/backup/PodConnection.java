@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.mover.backup;
 
+import com.gomomento.valkey.operator.mover.sink.Servers;
+import com.gomomento.valkey.operator.valkey.protocol.NodeLine;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Failure;
@@ -31,25 +33,18 @@ final class PodConnection implements AutoCloseable {
     }
 
     static PodConnection open(Cluster cluster, Cluster.Node node) {
-        PodConnection server;
-        try {
-            server = new PodConnection(cluster.mode(), node, FirstContact.open(Endpoint.of(cluster, node), TIMEOUT));
-        } catch (IOException e) {
-            throw new Failure("the mover can't log in to pod " + node.pod() + ": " + why(e), e);
-        }
+        PodConnection server = new PodConnection(cluster.mode(), node, Servers.connect(cluster, node, TIMEOUT));
         try {
             // Another pod may have got the address.
-            String id = cluster.mode() == Cluster.Mode.CLUSTER
-                    ? server.myself().id()
-                    : server.info("server").find("run_id").orElse("");
-            if (!id.equals(node.id())) {
-                throw new Failure("pod " + node.pod() + " was restarted or replaced during the backup");
+            if (Servers.id(cluster, server.connection).equals(node.id())) {
+                return server;
             }
-            return server;
-        } catch (RuntimeException e) {
+        } catch (IOException e) {
             server.close();
-            throw e;
+            throw server.lost(e);
         }
+        server.close();
+        throw new Failure("pod " + node.pod() + " was restarted or replaced during the backup");
     }
 
     Cluster.Node node() {
@@ -84,7 +79,7 @@ final class PodConnection implements AutoCloseable {
         if (mode == Cluster.Mode.STANDALONE) {
             return SlotSet.ALL;
         }
-        ClusterNodes.Node myself = myself();
+        NodeLine myself = myself();
         if (!myself.open().isEmpty()) {
             throw new Failure("slot " + myself.open().ranges().getFirst().first() + " of pod " + node.pod()
                     + " is being moved; a backup needs slots that stay where they are");
@@ -92,7 +87,7 @@ final class PodConnection implements AutoCloseable {
         return myself.slots();
     }
 
-    private ClusterNodes.Node myself() {
+    private NodeLine myself() {
         try {
             return ClusterNodes.read(connection).myself();
         } catch (IOException e) {
@@ -110,15 +105,7 @@ final class PodConnection implements AutoCloseable {
     }
 
     Failure lost(IOException e) {
-        String what = e instanceof ServerError
-                ? "pod " + node.pod() + " answered the mover with: "
-                : "the mover lost its connection to pod " + node.pod() + ": ";
-        return new Failure(what + why(e), e);
-    }
-
-    private static String why(IOException e) {
-        return Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName())
-                .replaceAll("\\.$", "");
+        return Servers.lost(node, e);
     }
 
     @Override

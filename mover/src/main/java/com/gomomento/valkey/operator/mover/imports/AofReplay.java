@@ -11,7 +11,7 @@ import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.wire.KeySlot;
-import com.gomomento.valkey.operator.mover.wire.RespReader;
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

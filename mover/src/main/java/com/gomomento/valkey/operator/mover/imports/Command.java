@@ -3,7 +3,7 @@ package com.gomomento.valkey.operator.mover.imports;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.gomomento.valkey.operator.mover.task.Refusal;
-import com.gomomento.valkey.operator.mover.wire.RespWriter;
+import com.gomomento.valkey.operator.valkey.protocol.RespWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

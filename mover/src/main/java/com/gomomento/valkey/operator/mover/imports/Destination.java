@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.mover.imports;
 
 import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
-import static com.gomomento.valkey.operator.mover.wire.RespWriter.words;
+import static com.gomomento.valkey.operator.valkey.protocol.RespWriter.words;
 
 import com.gomomento.valkey.operator.mover.sink.Primary;
 import com.gomomento.valkey.operator.mover.sink.Servers;

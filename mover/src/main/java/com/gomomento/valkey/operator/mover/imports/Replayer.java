@@ -1,6 +1,6 @@
 package com.gomomento.valkey.operator.mover.imports;
 
-import static com.gomomento.valkey.operator.mover.wire.RespWriter.words;
+import static com.gomomento.valkey.operator.valkey.protocol.RespWriter.words;
 
 import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;

@@ -7,7 +7,7 @@ import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.wire.Connection;
 import com.gomomento.valkey.operator.mover.wire.Info;
 import com.gomomento.valkey.operator.mover.wire.Psync;
-import com.gomomento.valkey.operator.mover.wire.RespReader;
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import com.gomomento.valkey.operator.mover.wire.ServerError;
 import com.gomomento.valkey.operator.mover.wire.Snapshot;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import com.gomomento.valkey.operator.mover.sink.Target;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.wire.Info;
 import com.gomomento.valkey.operator.mover.wire.KeySlot;
-import com.gomomento.valkey.operator.mover.wire.RespReader;
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import java.io.IOException;
 import java.util.Optional;
 

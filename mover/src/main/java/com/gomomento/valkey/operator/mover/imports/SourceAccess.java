@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.imports;
 
+import com.gomomento.valkey.operator.valkey.protocol.NodeLine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.gomomento.valkey.operator.core.secret.PasswordBytes;
@@ -75,8 +76,8 @@ final class SourceAccess {
      * Returns the endpoint of a node of a cluster. If the node announces a name, the port in {@code CLUSTER NODES} may be that of a load
      * balancer behind this name, as with {@code spec.external}. Then nothing listens there at the node's own address.
      */
-    Endpoint find(ClusterNodes.Node node, Duration timeout) {
-        Endpoint listed = seed.at(node.ip().isEmpty() ? seed.host() : node.ip(), node.port());
+    Endpoint find(NodeLine node, Duration timeout) {
+        Endpoint listed = seed.at(node.ip().orElse(seed.host()), node.port());
         if (node.hostname().isEmpty() && context.isEmpty()) {
             return listed;
         }
@@ -93,7 +94,7 @@ final class SourceAccess {
     }
 
     /** Connects once. The node's certificate may be for the name in the spec or for its own. */
-    private Endpoint reach(Endpoint endpoint, ClusterNodes.Node node, Duration timeout) throws IOException {
+    private Endpoint reach(Endpoint endpoint, NodeLine node, Duration timeout) throws IOException {
         try {
             Connection.open(endpoint, timeout).close();
             return endpoint;
@@ -107,7 +108,7 @@ final class SourceAccess {
     }
 
     /** Accepts a guessed address only if the server there has the node's id. */
-    private Optional<Endpoint> ifNode(Endpoint guess, ClusterNodes.Node node, Duration timeout) {
+    private Optional<Endpoint> ifNode(Endpoint guess, NodeLine node, Duration timeout) {
         try {
             Endpoint endpoint = reach(guess, node, timeout);
             try (Connection connection = Connection.open(endpoint, timeout)) {

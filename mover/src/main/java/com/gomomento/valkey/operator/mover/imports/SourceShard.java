@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.imports;
 
+import com.gomomento.valkey.operator.valkey.protocol.NodeLine;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.rdb.RdbException;
 import com.gomomento.valkey.operator.mover.task.Failure;
@@ -68,7 +69,7 @@ final class SourceShard implements Origin, AutoCloseable {
     }
 
     private static SlotSet assigned(ClusterNodes view) {
-        return SlotSet.union(view.nodes().stream().map(ClusterNodes.Node::slots).toList());
+        return SlotSet.union(view.nodes().stream().map(NodeLine::slots).toList());
     }
 
     @Override
@@ -111,7 +112,7 @@ final class SourceShard implements Origin, AutoCloseable {
         }
         if (nodeId.isPresent()) {
             ClusterNodes view = ClusterNodes.parse(ask("CLUSTER", "NODES").text());
-            ClusterNodes.Node myself = view.myself();
+            NodeLine myself = view.myself();
             if (!myself.id().equals(nodeId.get())) {
                 throw new Failure("another node answers at " + this + " than the source's CLUSTER NODES names;"
                         + " the mover must reach each primary at the address that it announces");

@@ -1,6 +1,6 @@
 package com.gomomento.valkey.operator.mover.restore;
 
-import static com.gomomento.valkey.operator.mover.wire.RespWriter.words;
+import static com.gomomento.valkey.operator.valkey.protocol.RespWriter.words;
 
 import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.rdb.Entry;

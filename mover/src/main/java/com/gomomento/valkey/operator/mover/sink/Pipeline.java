@@ -4,7 +4,7 @@ import com.gomomento.valkey.operator.mover.rdb.Entry;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.wire.Connection;
 import com.gomomento.valkey.operator.mover.wire.Reply;
-import com.gomomento.valkey.operator.mover.wire.RespWriter;
+import com.gomomento.valkey.operator.valkey.protocol.RespWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

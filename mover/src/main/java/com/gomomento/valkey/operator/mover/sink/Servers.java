@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.sink;
 
+import com.gomomento.valkey.operator.valkey.protocol.NodeLine;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Failure;
@@ -36,12 +37,9 @@ public final class Servers {
      * @throws Failure if it can't be reached, refuses the login, or has another id
      */
     public static Connection logIn(Cluster cluster, Cluster.Node node) {
-        Connection connection = connect(cluster, node);
+        Connection connection = connect(cluster, node, TIMEOUT);
         try {
-            String id = cluster.mode() == Cluster.Mode.CLUSTER
-                    ? ClusterNodes.read(connection).myself().id()
-                    : Info.read(connection, "server").text("run_id");
-            if (id.equals(node.id())) {
+            if (id(cluster, connection).equals(node.id())) {
                 return connection;
             }
         } catch (IOException e) {
@@ -67,7 +65,7 @@ public final class Servers {
     private static void awaitUser(Cluster cluster, Cluster.Node node, long deadline) {
         while (true) {
             try {
-                connect(cluster, node).close();
+                connect(cluster, node, TIMEOUT).close();
                 return;
             } catch (Failure e) {
                 if (!(e.getCause() instanceof ServerError) || System.nanoTime() - deadline > 0) {
@@ -78,9 +76,17 @@ public final class Servers {
         }
     }
 
-    private static Connection connect(Cluster cluster, Cluster.Node node) {
+    /** Returns the id by which a task names the server at the other end. */
+    public static String id(Cluster cluster, Connection connection) throws IOException {
+        return cluster.mode() == Cluster.Mode.CLUSTER
+                ? ClusterNodes.read(connection).myself().id()
+                : Info.read(connection, "server").text("run_id");
+    }
+
+    /** Connects and logs in. The caller verifies the {@link #id}. */
+    public static Connection connect(Cluster cluster, Cluster.Node node, Duration timeout) {
         try {
-            return FirstContact.open(Endpoint.of(cluster, node), TIMEOUT);
+            return FirstContact.open(Endpoint.of(cluster, node), timeout);
         } catch (IOException e) {
             throw new Failure("the mover can't log in to pod " + node.pod() + ": " + why(e), e);
         }
@@ -94,12 +100,13 @@ public final class Servers {
         if (mode == Cluster.Mode.STANDALONE) {
             return SlotSet.ALL;
         }
-        ClusterNodes.Node myself =
+        NodeLine myself =
                 ClusterNodes.parse(server.call("CLUSTER", "NODES").text()).myself();
         return myself.slots().minus(myself.open());
     }
 
-    static Failure lost(Cluster.Node node, IOException e) {
+    /** Returns what to tell the user about a request that failed. */
+    public static Failure lost(Cluster.Node node, IOException e) {
         return new Failure(
                 e instanceof ServerError
                         ? "pod " + node.pod() + " answered the mover with: " + why(e)

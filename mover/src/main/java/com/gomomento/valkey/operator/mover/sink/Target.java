@@ -11,7 +11,7 @@ import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.wire.Connection;
 import com.gomomento.valkey.operator.mover.wire.KeySlot;
 import com.gomomento.valkey.operator.mover.wire.Reply;
-import com.gomomento.valkey.operator.mover.wire.RespWriter;
+import com.gomomento.valkey.operator.valkey.protocol.RespWriter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

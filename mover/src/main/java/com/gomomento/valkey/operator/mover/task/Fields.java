@@ -97,9 +97,8 @@ public final class Fields {
     public SlotSet slots(String name) {
         List<SlotRange> ranges = new ArrayList<>();
         for (String range : optionalText(name).map(text -> text.split(",", -1)).orElse(new String[0])) {
-            String[] ends = range.strip().split("-", 2);
             try {
-                ranges.add(new SlotRange(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])));
+                ranges.add(SlotRange.parse(range.strip()));
             } catch (IllegalArgumentException e) {
                 throw wrong(name);
             }

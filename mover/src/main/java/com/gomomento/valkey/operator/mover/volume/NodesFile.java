@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.volume;
 
+import com.gomomento.valkey.operator.valkey.protocol.NodeLine;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
@@ -24,10 +25,7 @@ final class NodesFile {
 
     private static final int ADDRESS = 1;
     private static final int FLAGS = 2;
-    private static final int PRIMARY = 3;
-
     private static final int EPOCH = 6;
-    private static final int SLOTS = 8;
     private static final String SHARD_ID = "shard-id=";
     private static final String VARS = "vars";
 
@@ -54,8 +52,8 @@ final class NodesFile {
     Optional<Reading.Nodes> nodes() {
         try {
             for (List<String> line : lines.values()) {
-                if (line.size() >= SLOTS && has(line, "myself")) {
-                    return Optional.of(nodes(line));
+                if (line.size() >= NodeLine.FIXED_FIELDS && List.of(line.get(FLAGS).split(",", -1)).contains("myself")) {
+                    return Optional.of(nodes(NodeLine.parse(line)));
                 }
             }
             return Optional.empty();
@@ -64,32 +62,17 @@ final class NodesFile {
         }
     }
 
-    private Reading.Nodes nodes(List<String> myself) {
-        Role role = has(myself, "master") ? Role.PRIMARY : Role.REPLICA;
-        List<String> primary = lines.getOrDefault(myself.get(PRIMARY), myself);
-        List<SlotRange> slots = new ArrayList<>();
-        for (String word : primary.subList(SLOTS, primary.size())) {
-            if (!word.startsWith("[")) {
-                String[] ends = word.split("-", 2);
-                slots.add(new SlotRange(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])));
-            }
-        }
-        List<OpenSlot> open = new ArrayList<>();
-        for (String word : myself.subList(SLOTS, myself.size())) {
-            if (word.startsWith("[")) {
-                String[] parts = word.substring(1, word.length() - 1).split("-", 3);
-                open.add(new OpenSlot(Integer.parseInt(parts[0]), parts[1].equals(">"), new NodeId(parts[2])));
-            }
-        }
-        long epoch = epoch(primary.get(EPOCH));
+    private Reading.Nodes nodes(NodeLine myself) {
+        Role role = myself.isPrimary() ? Role.PRIMARY : Role.REPLICA;
+        NodeLine primary = myself.primary().map(lines::get).map(NodeLine::parse).orElse(myself);
         long highest = Math.max(variable("currentEpoch"), variable("lastVoteEpoch"));
         for (List<String> line : lines.values()) {
-            if (line.size() >= SLOTS && !line.getFirst().equals(VARS)) {
+            if (line.size() >= NodeLine.FIXED_FIELDS && !line.getFirst().equals(VARS)) {
                 highest = Math.max(highest, epoch(line.get(EPOCH)));
             }
         }
         return new Reading.Nodes(
-                new Position(new NodeId(myself.getFirst()), role, epoch, SlotSet.of(slots)), highest, open);
+                new Position(new NodeId(myself.id()), role, primary.epoch(), primary.slots()), highest, myself.openSlots());
     }
 
     /** Returns the text with which a server starts in place of the one that wrote this file. */
@@ -123,7 +106,7 @@ final class NodesFile {
     private void line(StringBuilder text, NodeId id, String flags, long epoch, SlotSet slots) {
         text.append(id).append(" :0@0,");
         List<String> old = lines.getOrDefault(id.value(), List.of());
-        for (String field : (old.size() >= SLOTS ? old.get(ADDRESS) : "").split(",", -1)) {
+        for (String field : (old.size() >= NodeLine.FIXED_FIELDS ? old.get(ADDRESS) : "").split(",", -1)) {
             if (field.startsWith(SHARD_ID) && isId(field.substring(SHARD_ID.length()))) {
                 text.append(',').append(field);
             }
@@ -149,9 +132,5 @@ final class NodesFile {
     private static boolean isId(String text) {
         return text.length() == Start.PLACEHOLDER.value().length()
                 && text.chars().allMatch(digit -> "0123456789abcdef".indexOf(digit) >= 0);
-    }
-
-    private static boolean has(List<String> line, String flag) {
-        return List.of(line.get(FLAGS).split(",", -1)).contains(flag);
     }
 }

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.mover.wire;
 
+import com.gomomento.valkey.operator.valkey.protocol.RespWriter;
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -108,7 +110,7 @@ public final class Connection implements AutoCloseable {
 
     /** Reads the next reply, without flushing. An error is returned, not thrown. */
     public Reply read() throws IOException {
-        return reader.reply();
+        return Reply.read(reader);
     }
 
     /** Returns the writer, for commands that are put together word by word. */

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The fields of {@code INFO}. */
+/**
+ * The fields of {@code INFO}. The source of an import may be any server with any modules, so lines of another form are skipped, and a name may
+ * come twice. The operator's own parser refuses both.
+ */
 @SuppressWarnings("AvoidCommonTypeNames") // it is named after the command, and ProcessHandle.Info is never imported
 public record Info(Map<String, String> fields) {
     /** Asks for the default sections. */

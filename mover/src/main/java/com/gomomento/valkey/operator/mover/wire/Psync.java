@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.wire;
 
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.net.SocketTimeoutException;

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.mover.wire;
 
+import java.util.ArrayList;
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -8,8 +10,13 @@ import java.util.List;
 
 /** What a server answers. Asking a reply for a form that it doesn't have throws, and an error throws {@link ServerError}. */
 public sealed interface Reply {
+    /** No command has a reply that is nested more deeply. */
+    int DEEPEST = 32;
+
     /** A simple string. */
-    record Status(String line) implements Reply {}
+    record Status(String line) implements Reply {
+        private static final Status OK = new Status("OK");
+    }
 
     /** An error, without its minus sign. */
     record Rejected(String line) implements Reply {}
@@ -26,6 +33,39 @@ public sealed interface Reply {
 
     /** The null string or the null array. */
     record Nil() implements Reply {}
+
+    /** Reads one reply. An error is returned, not thrown. */
+    static Reply read(RespReader in) throws IOException {
+        return read(in, 0);
+    }
+
+    private static Reply read(RespReader in, int depth) throws IOException {
+        return switch (in.type()) {
+            case '+' -> in.skipsOk() ? Status.OK : new Status(in.line());
+            case '-' -> new Rejected(in.line());
+            case ':' -> new Int(in.number());
+            case '$' -> {
+                long length = in.number();
+                yield length < 0 ? new Nil() : new Bulk(in.bulk(length));
+            }
+            case '*' -> array(in, in.number(), depth);
+            default -> throw RespReader.notResp();
+        };
+    }
+
+    private static Reply array(RespReader in, long count, int depth) throws IOException {
+        if (count < 0) {
+            return new Nil();
+        }
+        if (depth > DEEPEST) {
+            throw RespReader.notResp();
+        }
+        List<Reply> items = new ArrayList<>();
+        for (long i = 0; i < count; i++) {
+            items.add(read(in, depth + 1));
+        }
+        return new Array(items);
+    }
 
     /** Returns this reply unless it is an error. */
     default Reply orThrow() throws ServerError {

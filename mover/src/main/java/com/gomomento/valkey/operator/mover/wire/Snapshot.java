@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.wire;
 
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;

@@ -1,2 +1,2 @@
-/** Speaks RESP 2 and the replication protocol with one server. This package is no API. */
+/** Connects to one server, carries commands and replies as bytes, and speaks the replication protocol. This package is no API. */
 package com.gomomento.valkey.operator.mover.wire;

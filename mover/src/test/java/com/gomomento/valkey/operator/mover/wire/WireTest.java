@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.mover.wire;
 
+import com.gomomento.valkey.operator.valkey.protocol.RespWriter;
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -72,8 +74,7 @@ class WireTest {
 
     @Test
     void readsEachKindOfReply() throws IOException {
-        List<Reply> items = reader("*7\r\n+OK\r\n+OKAY\r\n:-12\r\n$-1\r\n*-1\r\n$2\r\n\r\n\r\n-OOM full\r\n")
-                .reply()
+        List<Reply> items = Reply.read(reader("*7\r\n+OK\r\n+OKAY\r\n:-12\r\n$-1\r\n*-1\r\n$2\r\n\r\n\r\n-OOM full\r\n"))
                 .items();
 
         assertThat(items.subList(0, 5))
@@ -92,7 +93,7 @@ class WireTest {
     @ParameterizedTest
     @ValueSource(strings = {"HTTP/1.1 400\r\n", ":1x\r\n", "$1\r\nab\r\n", "$99999999999\r\n"})
     void refusesWhatIsNotResp(String text) {
-        assertThatThrownBy(reader(text)::reply).isInstanceOf(ProtocolException.class);
+        assertThatThrownBy(() -> Reply.read(reader(text))).isInstanceOf(ProtocolException.class);
     }
 
     /** A snapshot that ended quietly where the connection broke would be taken for a whole one. */
@@ -153,15 +154,15 @@ class WireTest {
     @Test
     void readsClusterNodes() throws IOException {
         ClusterNodes view = ClusterNodes.parse("""
-                a ::1:6379@16379,a.example,tls-port=0 myself,master - 0 0 7 connected 0-5 9 [9->-b] [12-<-b]
+                a ::1:6379@16379,a.example,tls-port=0 myself,master - 0 0 7 connected 0-5 9 [9->-%1$s] [12-<-%1$s]
                 b :0@0 slave,noaddr a 0 0 7 disconnected
-                """);
+                """.formatted("b".repeat(40)));
 
-        assertThat(view.myself().ip()).isEqualTo("::1");
+        assertThat(view.myself().ip()).contains("::1");
         assertThat(view.myself().hostname()).contains("a.example");
         assertThat(view.myself().slots()).hasToString("0-5,9");
         assertThat(view.myself().open()).hasToString("9,12");
-        assertThat(view.find("b").orElseThrow().primaryId()).contains("a");
+        assertThat(view.nodes().getLast().primary()).contains("a");
         assertThatThrownBy(() -> ClusterNodes.parse("a b")).isInstanceOf(ProtocolException.class);
     }
 }

@@ -98,7 +98,7 @@ class BoundaryTest {
             .dependOnClassesThat()
             .resideInAnyPackage(BASE + "mover..", "software.amazon..");
 
-    /** Its class path has the adapter's jar for the package tls, but not GLIDE. */
+    /** Its class path has the adapter's jar for the packages tls and protocol, but not GLIDE. */
     @ArchTest
     static final ArchRule MOVER_KNOWS_NO_KUBERNETES_AND_NO_GLIDE = noClasses()
             .that()
@@ -106,6 +106,15 @@ class BoundaryTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(BASE + "valkey", BASE + "kubernetes..", BASE + "app..", "io.fabric8..", "glide..");
+
+    /** The mover loads these classes, and has no GLIDE. */
+    @ArchTest
+    static final ArchRule WHAT_THE_MOVER_SHARES_KNOWS_NO_GLIDE = noClasses()
+            .that()
+            .resideInAnyPackage(BASE + "valkey.tls", BASE + "valkey.protocol")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(BASE + "valkey", "glide..");
 
     /**
      * The packages of core that use each other. Each pair has a public type that names one of the other package, and public types can't
@@ -201,7 +210,7 @@ class BoundaryTest {
 
     @ArchTest
     static final ArchRule VALKEY_ROOMS_USE_ONLY_EARLIER_ONES =
-            rooms("valkey", List.of("tls", "wire", "read", "command", "access"), List.of("failover"), Set.of());
+            rooms("valkey", List.of("tls", "protocol", "wire", "read", "command", "access"), List.of("failover"), Set.of());
 
     /**
      * Only a package and its rooms name these rooms. A room uses itself, the floors below it, and the {@code shared} types of the package.
@@ -218,7 +227,7 @@ class BoundaryTest {
             String to = room.apply(used);
             if (!inside.test(user)) {
                 boolean mover = user.getPackageName().startsWith(BASE + "mover.");
-                return to.isEmpty() || to.equals("resource") || (mover && to.equals("tls"));
+                return to.isEmpty() || to.equals("resource") || (mover && (to.equals("tls") || to.equals("protocol")));
             }
             String from = room.apply(user);
             int floor = top.contains(from) ? floors.size() : floors.indexOf(from);

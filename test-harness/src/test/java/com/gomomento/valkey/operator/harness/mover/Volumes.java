@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.harness.mover;
 
+import com.gomomento.valkey.operator.valkey.protocol.NodeLine;
 import static com.gomomento.valkey.operator.harness.mover.MoverCluster.info;
 import static com.gomomento.valkey.operator.harness.mover.MoverCluster.ok;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -194,8 +195,8 @@ final class Volumes implements AutoCloseable {
     static SlotSet slotsOf(NodeId node, ValkeyServer server) {
         try {
             return ClusterNodes.parse(server.call("CLUSTER", "NODES"))
-                    .find(node.value())
-                    .map(ClusterNodes.Node::slots)
+                    .nodes().stream().filter(line -> line.id().equals(node.value())).findFirst()
+                    .map(NodeLine::slots)
                     .orElse(SlotSet.EMPTY);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

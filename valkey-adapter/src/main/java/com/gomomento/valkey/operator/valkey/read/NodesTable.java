@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.valkey.read;
 
+import com.gomomento.valkey.operator.valkey.protocol.NodeLine;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ConfigEpoch;
 import com.gomomento.valkey.operator.core.model.NodeId;
@@ -26,21 +27,14 @@ import java.util.regex.Pattern;
 /**
  * Reads the answer of one node to {@code CLUSTER NODES}. If any part is malformed, the whole answer is dropped.
  *
- * <p>A line is {@code id address flags primary ping-sent pong-received epoch link slots...}. The address is
- * {@code ip:port@busport[,hostname[,aux=value...]]}; the ip is missing if it is unknown. Slots are {@code 5},
- * {@code 0-99}, {@code [77->-id]} (moving out) or {@code [77-<-id]} (moving in). Unknown flags are ignored, because
- * newer servers may add some.
+ * <p>{@link NodeLine} has the form of a line. Unknown flags are ignored, because newer servers may add some.
  *
  * @param self the node that answered
  * @param view all lines, including the node's own
  */
 public record NodesTable(NodeId self, Beliefs view) {
 
-    private static final int FIXED_FIELDS = 8;
     private static final Pattern FLAG = Pattern.compile("[a-z_-]+\\??");
-    private static final Pattern OPEN_SLOT = Pattern.compile("\\[(\\d{1,5})-([<>])-([0-9a-f]{40})]");
-    private static final Pattern SLOTS = Pattern.compile("\\d{1,5}(-\\d{1,5})?");
-    private static final Pattern PORTS = Pattern.compile("\\d{1,5}(@\\d{1,5})?");
     private static final int MOST_DIGITS = 19;
 
     /**
@@ -82,8 +76,9 @@ public record NodesTable(NodeId self, Beliefs view) {
         List<String> selves = new ArrayList<>();
 
         for (String raw : text.lines().toList()) {
-            List<String> fields = new ArrayList<>(List.of(raw.split(" ", -1)));
-            if (fields.size() < FIXED_FIELDS) {
+            List<String> words = List.of(raw.split(" ", -1));
+            List<String> fields = new ArrayList<>(words);
+            if (fields.size() < NodeLine.FIXED_FIELDS) {
                 throw new MalformedReply("CLUSTER NODES has a line of " + fields.size() + " fields", raw);
             }
             List<String> times = fields.subList(4, 6);
@@ -97,7 +92,7 @@ public record NodesTable(NodeId self, Beliefs view) {
                 selves.add(fields.get(0));
                 fields.set(2, String.join(",", flags));
             }
-            Line line = line(fields, known);
+            Line line = line(words, fields, known);
             if (!lines.add(line)) {
                 throw new MalformedReply("CLUSTER NODES has a line twice", raw);
             }
@@ -113,10 +108,11 @@ public record NodesTable(NodeId self, Beliefs view) {
         return new NodesTable(new NodeId(selves.getFirst()), view);
     }
 
-    private static Line line(List<String> fields, Known known) throws MalformedReply {
+    /** The {@code fields} are the {@code words} without those that depend on the answering node. */
+    private static Line line(List<String> words, List<String> fields, Known known) throws MalformedReply {
         String text = String.join(" ", fields);
         Line line = known.lines.get(text);
-        return line != null ? line : known.lines.merge(text, new Line(member(fields)), (first, _) -> first);
+        return line != null ? line : known.lines.merge(text, new Line(member(words, fields)), (first, _) -> first);
     }
 
     private static Beliefs view(Set<Line> lines) throws MalformedReply {
@@ -142,35 +138,22 @@ public record NodesTable(NodeId self, Beliefs view) {
         return view.of(self).orElseThrow(() -> new IllegalStateException("node " + self + " is not in its own table"));
     }
 
-    private static MemberBelief member(List<String> fields) throws MalformedReply {
+    private static MemberBelief member(List<String> words, List<String> fields) throws MalformedReply {
         try {
             Set<String> flags = flags(fields.get(2));
-            Address address = address(fields.get(1));
-            List<SlotRange> ranges = new ArrayList<>();
-            List<OpenSlot> open = new ArrayList<>();
-            for (String slots : fields.subList(FIXED_FIELDS - 2, fields.size())) {
-                Matcher openSlot = OPEN_SLOT.matcher(slots);
-                if (openSlot.matches()) {
-                    open.add(new OpenSlot(
-                            Integer.parseInt(openSlot.group(1)),
-                            openSlot.group(2).equals(">"),
-                            new NodeId(openSlot.group(3))));
-                } else {
-                    ranges.add(range(slots));
-                }
-            }
+            NodeLine line = NodeLine.parse(words);
             return new MemberBelief(
-                    new NodeId(fields.get(0)),
-                    address.ip(),
-                    address.hostname(),
+                    new NodeId(line.id()),
+                    line.ip(),
+                    line.hostname(),
                     flags.contains("slave") ? Role.REPLICA : Role.PRIMARY,
-                    fields.get(3).equals("-") ? Optional.empty() : Optional.of(new NodeId(fields.get(3))),
+                    line.primary().map(NodeId::new),
                     health(flags),
                     flags.contains("handshake"),
-                    linkUp(fields.get(5)),
-                    new ConfigEpoch(epoch(fields.get(4))),
-                    SlotSet.of(ranges),
-                    open);
+                    linkUp(line.link()),
+                    new ConfigEpoch(line.epoch()),
+                    line.slots(),
+                    line.openSlots());
         } catch (IllegalArgumentException e) {
             throw new MalformedReply(
                     "CLUSTER NODES has a malformed line (" + e.getMessage() + ")", String.join(" ", fields));
@@ -198,31 +181,4 @@ public record NodesTable(NodeId self, Beliefs view) {
         Check.that(state.equals("connected") || state.equals("disconnected"), "link state is " + state);
         return state.equals("connected");
     }
-
-    private static long epoch(String field) {
-        Check.that(Check.isDigits(field, MOST_DIGITS), "'" + field + "' is not a whole number");
-        return Long.parseLong(field);
-    }
-
-    private static SlotRange range(String slots) {
-        Check.that(SLOTS.matcher(slots).matches(), "'" + slots + "' is not a slot range");
-        int dash = slots.indexOf('-');
-        int first = Integer.parseInt(dash < 0 ? slots : slots.substring(0, dash));
-        return new SlotRange(first, dash < 0 ? first : Integer.parseInt(slots.substring(dash + 1)));
-    }
-
-    private static Address address(String field) {
-        String[] parts = field.split(",", -1);
-        // An IPv6 address contains colons, the port doesn't. So the last colon separates them.
-        int colon = parts[0].lastIndexOf(':');
-        Check.that(
-                colon >= 0 && PORTS.matcher(parts[0].substring(colon + 1)).matches(), "address is not ip:port@busport");
-        return new Address(word(parts[0].substring(0, colon)), parts.length < 2 ? Optional.empty() : word(parts[1]));
-    }
-
-    private static Optional<String> word(String text) {
-        return text.isBlank() || text.equals("?") ? Optional.empty() : Optional.of(text);
-    }
-
-    private record Address(Optional<String> ip, Optional<String> hostname) {}
 }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.valkey.wire;
 
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
@@ -43,9 +44,9 @@ final class GlideRehearsal {
     private static void agreeToAll(ServerSocket standIn) {
         try (Socket client = standIn.accept()) {
             client.setTcpNoDelay(true);
-            InputStream commands = new BufferedInputStream(client.getInputStream());
+            RespReader commands = new RespReader(client.getInputStream());
             while (true) {
-                Resp.read(commands, StandardCharsets.UTF_8);
+                commands.command();
                 client.getOutputStream().write("+OK\r\n".getBytes(StandardCharsets.US_ASCII));
             }
         } catch (IOException e) {

@@ -85,8 +85,8 @@ final class Relay implements AutoCloseable {
 
     private boolean admits(Socket caller) {
         client = caller;
-        byte[] login = Resp.encode(List.of(List.of("AUTH", token)), StandardCharsets.US_ASCII);
         try {
+            byte[] login = Resp.encode(List.of(List.of("AUTH", token)), StandardCharsets.US_ASCII);
             caller.setTcpNoDelay(true);
             caller.setSoTimeout(LOGIN_MILLIS);
             boolean known = Arrays.equals(caller.getInputStream().readNBytes(login.length), login);

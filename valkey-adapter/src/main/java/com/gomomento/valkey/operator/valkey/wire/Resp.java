@@ -1,5 +1,9 @@
 package com.gomomento.valkey.operator.valkey.wire;
 
+import java.net.ProtocolException;
+import java.io.EOFException;
+import com.gomomento.valkey.operator.valkey.protocol.RespWriter;
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,47 +12,56 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Writes commands and reads replies in version 2 of Valkey's protocol. {@link MeteredReplies} limits what a server may send. */
+/** Writes commands and reads replies as text. {@link MeteredReplies} limits what a server may send. */
 public final class Resp {
     /** The operator asks for nothing that is this long or this deep. */
     private static final int MOST_BYTES = 32 << 20;
 
     private static final int DEEPEST = 8;
 
+    /** The usual questions of an observation fit. */
+    private static final int COMMAND_BYTES = 512;
+
     private Resp() {}
 
-    static byte[] encode(List<List<String>> commands, Charset charset) {
+    static byte[] encode(List<List<String>> commands, Charset charset) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
+        RespWriter writer = new RespWriter(out, COMMAND_BYTES);
         for (List<String> command : commands) {
-            out.writeBytes(("*" + command.size() + "\r\n").getBytes(charset));
+            writer.begin(command.size());
             for (String word : command) {
-                byte[] bytes = word.getBytes(charset);
-                out.writeBytes(("$" + bytes.length + "\r\n").getBytes(charset));
-                out.writeBytes(bytes);
-                out.write('\r');
-                out.write('\n');
+                writer.word(word.getBytes(charset));
             }
         }
+        writer.flush();
         return out.toByteArray();
     }
 
-    public static Reply read(InputStream in, Charset charset) throws IOException {
-        return read(in, charset, 0);
+    /** Reads one reply. Each value becomes text at once, so that a large reply is in memory only once. */
+    public static Reply read(RespReader in, Charset charset) throws IOException {
+        try {
+            return read(in, charset, 0);
+        } catch (EOFException e) {
+            throw new IOException("the server closed the connection without an answer", e);
+        } catch (ProtocolException e) {
+            throw foreign();
+        }
     }
 
-    private static Reply read(InputStream in, Charset charset, int depth) throws IOException {
-        int kind = in.read();
-        String line = line(in, charset);
+    private static Reply read(RespReader in, Charset charset, int depth) throws IOException {
         if (depth > DEEPEST) {
             throw foreign();
         }
-        return switch (kind) {
-            case '+', ':' -> new Reply.Text(line);
-            case '-' -> new Reply.Refusal(line);
-            case '$' -> line.equals("-1") ? new Reply.Text("") : new Reply.Text(bulk(in, length(line), charset));
+        return switch (in.type()) {
+            case '+', ':' -> new Reply.Text(in.line(MOST_BYTES, charset));
+            case '-' -> new Reply.Refusal(in.line(MOST_BYTES, charset));
+            case '$' -> {
+                long length = length(in);
+                yield new Reply.Text(length < 0 ? "" : new String(in.bulk(length), charset));
+            }
             case '*' -> {
                 List<Reply> items = new ArrayList<>();
-                for (int left = line.equals("-1") ? 0 : length(line); left > 0; left--) {
+                for (long left = length(in); left > 0; left--) {
                     items.add(read(in, charset, depth + 1));
                 }
                 yield new Reply.Items(items);
@@ -57,36 +70,13 @@ public final class Resp {
         };
     }
 
-    private static String bulk(InputStream in, int length, Charset charset) throws IOException {
-        String text = new String(in.readNBytes(length), charset);
-        if (!line(in, charset).isEmpty()) {
-            throw foreign();
+    /** Returns -1 for a null. */
+    private static long length(RespReader in) throws IOException {
+        long length = in.number();
+        if (length < -1 || length >= MOST_BYTES) {
+            throw new IOException("the length of an answer is not 0 to " + MOST_BYTES);
         }
-        return text;
-    }
-
-    private static int length(String line) throws IOException {
-        try {
-            return Objects.checkIndex(Integer.parseInt(line), MOST_BYTES);
-        } catch (NumberFormatException | IndexOutOfBoundsException e) {
-            throw new IOException("the length of an answer is not 0 to " + MOST_BYTES, e);
-        }
-    }
-
-    private static String line(InputStream in, Charset charset) throws IOException {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        for (int next = in.read(); next != '\n'; next = in.read()) {
-            if (next < 0) {
-                throw new IOException("the server closed the connection without an answer");
-            }
-            if (line.size() == MOST_BYTES) {
-                throw foreign();
-            }
-            if (next != '\r') {
-                line.write(next);
-            }
-        }
-        return line.toString(charset);
+        return length;
     }
 
     static IOException foreign() {

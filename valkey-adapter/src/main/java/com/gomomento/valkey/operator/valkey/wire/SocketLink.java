@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.valkey.wire;
 
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
@@ -102,13 +103,13 @@ public final class SocketLink implements Link {
         replies.chargeTo(budget);
         socket.channel().getOutputStream().write(Resp.encode(commands, charset));
         // Thousands of idle connections keep no buffer.
-        InputStream answers = new BufferedInputStream(replies, BUFFER_BYTES);
+        RespReader answers = new RespReader(replies, BUFFER_BYTES);
         List<Reply> read = new ArrayList<>();
         while (read.size() < commands.size()) {
             Reply reply = Resp.read(answers, charset);
             read.add(reply instanceof Reply.Refusal(String words) ? ServerWords.refusal(words, password) : reply);
         }
-        if (answers.available() > 0) {
+        if (answers.buffered() > 0) {
             throw Resp.foreign();
         }
         return read;

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.valkey.wire;
 
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -92,7 +93,7 @@ class MeteredRepliesTest {
             StringBuilder bytes = new StringBuilder();
             Reply written = draw(new Random(seed), 0, bytes);
             try (ReplyBudget budget = budget("", LIMIT)) {
-                assertThat(Resp.read(metered(bytes.toString(), budget), ISO_8859_1))
+                assertThat(Resp.read(new RespReader(metered(bytes.toString(), budget), 8192), ISO_8859_1))
                         .as("seed %d", seed)
                         .isEqualTo(written);
             }
@@ -111,7 +112,7 @@ class MeteredRepliesTest {
                 bytes.replace(at, at + random.nextInt(3), PIECES.get(random.nextInt(PIECES.size())));
             }
             try (ReplyBudget budget = budget("", LIMIT)) {
-                assertThat(size(Resp.read(metered(bytes.toString(), budget), ISO_8859_1)))
+                assertThat(size(Resp.read(new RespReader(metered(bytes.toString(), budget), 8192), ISO_8859_1)))
                         .as("seed %d", seed)
                         .isLessThan(bytes.length());
             } catch (IOException e) {

@@ -1,5 +1,6 @@
-package com.gomomento.valkey.operator.mover.wire;
+package com.gomomento.valkey.operator.valkey.protocol;
 
+import java.nio.charset.Charset;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -10,22 +11,30 @@ import java.net.ProtocolException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads replies, commands and plain bytes from one stream, through a buffer. For one thread at a time. */
+/**
+ * Reads the parts of replies, whole commands and plain bytes in RESP 2 from one stream, through a buffer. For one thread at a time. It throws
+ * {@link EOFException} if the stream ends too early, and {@link ProtocolException} for anything that is not RESP.
+ */
 public final class RespReader {
+    private static final int BUFFER_BYTES = 64 * 1024;
     private static final int LONGEST_LINE = 64 * 1024;
-    private static final int DEEPEST = 32;
-    private static final Reply OK = new Reply.Status("OK");
     private static final int LARGEST = Integer.MAX_VALUE - 16;
 
     private final InputStream in;
-    private final byte[] buffer = new byte[64 * 1024];
+    private final byte[] buffer;
     private int next;
     private int end;
     private long received;
 
-    /** Creates a reader. The stream needs no buffer of its own. */
+    /** Creates a reader for much data. The stream needs no buffer of its own. */
     public RespReader(InputStream in) {
+        this(in, BUFFER_BYTES);
+    }
+
+    /** Creates a reader with a buffer of this size. */
+    public RespReader(InputStream in, int bufferBytes) {
         this.in = in;
+        this.buffer = new byte[bufferBytes];
     }
 
     /** Returns how many bytes have been consumed. */
@@ -38,46 +47,13 @@ public final class RespReader {
         return end - next;
     }
 
-    /** Reads one reply. An error is returned, not thrown. */
-    public Reply reply() throws IOException {
-        return reply(0);
-    }
-
-    private Reply reply(int depth) throws IOException {
-        int type = type();
-        return switch (type) {
-            case '+' -> status();
-            case '-' -> new Reply.Rejected(line());
-            case ':' -> new Reply.Int(number());
-            case '$' -> {
-                long length = number();
-                yield length < 0 ? new Reply.Nil() : new Reply.Bulk(bulk(length));
-            }
-            case '*' -> array(number(), depth);
-            default -> throw notResp();
-        };
-    }
-
-    private Reply status() throws IOException {
-        if (buffered() >= 4 && buffer[next] == 'O' && buffer[next + 1] == 'K' && buffer[next + 2] == '\r') {
+    /** Skips the rest of {@code +OK} if that is in the buffer, and returns whether it was. Most replies to a pipeline of writes are this one. */
+    public boolean skipsOk() {
+        boolean ok = buffered() >= 4 && buffer[next] == 'O' && buffer[next + 1] == 'K' && buffer[next + 2] == '\r';
+        if (ok) {
             next += 4;
-            return OK;
         }
-        return new Reply.Status(line());
-    }
-
-    private Reply array(long count, int depth) throws IOException {
-        if (count < 0) {
-            return new Reply.Nil();
-        }
-        if (depth > DEEPEST) {
-            throw notResp();
-        }
-        List<Reply> items = new ArrayList<>();
-        for (long i = 0; i < count; i++) {
-            items.add(reply(depth + 1));
-        }
-        return new Reply.Array(items);
+        return ok;
     }
 
     /** Skips the comments of an append-only file. Returns false at its end. */
@@ -129,22 +105,27 @@ public final class RespReader {
         return count;
     }
 
+    /** Reads a line of at most 64 KiB in UTF-8. */
+    public String line() throws IOException {
+        return line(LONGEST_LINE, UTF_8);
+    }
+
     /** Reads up to the next line feed, and returns the text without its line end. */
-    String line() throws IOException {
+    public String line(int mostBytes, Charset charset) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int b = take(); b != '\n'; b = take()) {
-            if (line.size() > LONGEST_LINE) {
+            if (line.size() > mostBytes) {
                 throw notResp();
             }
             if (b != '\r') {
                 line.write(b);
             }
         }
-        return line.toString(UTF_8);
+        return line.toString(charset);
     }
 
-    /** A server that prepares a snapshot sends line feeds as signs of life. */
-    private int type() throws IOException {
+    /** Reads the first byte of a value. Before it, a server that prepares a snapshot sends line feeds as signs of life. */
+    public int type() throws IOException {
         int type = take();
         while (type == '\n') {
             type = take();
@@ -152,7 +133,8 @@ public final class RespReader {
         return type;
     }
 
-    private long number() throws IOException {
+    /** Reads the rest of a line that has an integer or a length. */
+    public long number() throws IOException {
         int b = take();
         boolean negative = b == '-';
         long value = 0;
@@ -166,7 +148,8 @@ public final class RespReader {
         return negative ? -value : value;
     }
 
-    private byte[] bulk(long length) throws IOException {
+    /** Reads a string of this length, with its line end. It allocates all of it at once. */
+    public byte[] bulk(long length) throws IOException {
         if (length < 0 || length > LARGEST) {
             throw notResp();
         }
@@ -204,11 +187,13 @@ public final class RespReader {
         received += count;
     }
 
-    static EOFException closed() {
+    /** Returns the error for a stream that has ended too early. */
+    public static EOFException closed() {
         return new EOFException("the server closed the connection");
     }
 
-    private static ProtocolException notResp() {
+    /** Returns the error for bytes that no server sends. */
+    public static ProtocolException notResp() {
         return new ProtocolException("the server's answer is not RESP");
     }
 }

@@ -1,4 +1,4 @@
-package com.gomomento.valkey.operator.mover.wire;
+package com.gomomento.valkey.operator.valkey.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -8,15 +8,22 @@ import java.util.Arrays;
 
 /** Writes commands through a buffer, which is sent when it is full and by {@link #flush}. For one thread at a time. */
 public final class RespWriter {
+    private static final int BUFFER_BYTES = 64 * 1024;
     private static final int LONGEST_HEADER = 16;
 
     private final OutputStream out;
-    private final byte[] buffer = new byte[64 * 1024];
+    private final byte[] buffer;
     private int end;
 
-    /** Creates a writer. The stream needs no buffer of its own. */
+    /** Creates a writer for much data. The stream needs no buffer of its own. */
     public RespWriter(OutputStream out) {
+        this(out, BUFFER_BYTES);
+    }
+
+    /** Creates a writer with a buffer of this size, which is 16 bytes or more. */
+    public RespWriter(OutputStream out, int bufferBytes) {
         this.out = out;
+        this.buffer = new byte[bufferBytes];
     }
 
     /** Encodes the words of a command. A byte array stays as it is, and any other value becomes its text in UTF-8. */

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover;
 
+import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
 import com.gomomento.valkey.operator.mover.backup.BackupTask;
 import com.gomomento.valkey.operator.mover.backup.DeletionTask;
 import com.gomomento.valkey.operator.mover.imports.ImportTask;
@@ -7,7 +8,6 @@ import com.gomomento.valkey.operator.mover.manifest.StoredBackups;
 import com.gomomento.valkey.operator.mover.restore.RestoreTask;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Progress;
-import com.gomomento.valkey.operator.mover.task.Progress.Outcome;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.task.Task;
 import java.io.IOException;
@@ -64,7 +64,7 @@ public final class Main {
             case LIST -> StoredBackups.print(task.store(), OUT::println);
             case IMPORT -> new ImportTask(task, progress).run();
         }
-        end(Outcome.COMPLETED, Optional.empty());
+        end(Stage.COMPLETED, Optional.empty());
     }
 
     private void report() {
@@ -81,7 +81,7 @@ public final class Main {
         }
         if (e instanceof Failure || e instanceof Refusal) {
             Optional.ofNullable(e.getCause()).ifPresent(cause -> System.err.println("caused by " + cause));
-            end(e instanceof Refusal ? Outcome.REFUSED : Outcome.FAILED, Optional.ofNullable(e.getMessage()));
+            end(e instanceof Refusal ? Stage.REFUSED : Stage.FAILED, Optional.ofNullable(e.getMessage()));
         } else if (e instanceof OutOfMemoryError) {
             endAsFailed("the mover ran out of memory; a single value is probably too large for it");
         } else {
@@ -103,11 +103,11 @@ public final class Main {
     }
 
     private void endAsFailed(String message) {
-        end(Outcome.FAILED, Optional.of(message));
+        end(Stage.FAILED, Optional.of(message));
     }
 
     /** The first caller ends the process, so there is one final report. */
-    private synchronized void end(Outcome outcome, Optional<String> message) {
+    private synchronized void end(Stage outcome, Optional<String> message) {
         String report;
         synchronized (progress) {
             message.ifPresent(progress::message);
@@ -120,6 +120,6 @@ public final class Main {
         } catch (IOException e) {
             // The operator then reads the last line, which must stay the report.
         }
-        Runtime.getRuntime().halt(outcome == Outcome.COMPLETED ? 0 : 1);
+        Runtime.getRuntime().halt(outcome == Stage.COMPLETED ? 0 : 1);
     }
 }

@@ -2,12 +2,13 @@ package com.gomomento.valkey.operator.mover;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.rdb.Entry;
 import com.gomomento.valkey.operator.mover.rdb.RdbReader;
 import com.gomomento.valkey.operator.mover.store.Store;
-import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Task;
 import com.gomomento.valkey.operator.mover.wire.KeySlot;
@@ -69,7 +70,7 @@ public final class Training {
 
     private static void use(String spec, byte[] rdb) throws IOException {
         Progress progress = new Progress(_ -> {});
-        progress.phase(Progress.Phase.COPYING);
+        progress.phase(Stage.COPYING);
         try (Store store = Store.open(Task.parse("{\"store\": " + spec + "}").store())) {
             Manifest.read(store, FOLDER).ifPresent(manifest -> progress.keys(manifest.keys()));
             try (Store.Upload upload = store.upload(FILE, rdb.length)) {
@@ -85,7 +86,7 @@ public final class Training {
             store.list(FOLDER, "").forEach(name -> store.delete(FOLDER + "/" + name));
         }
         progress.takenAt(Manifest.parse(manifest().toJson(), FOLDER).takenAt());
-        progress.finish(Progress.Outcome.COMPLETED);
+        progress.finish(Stage.COMPLETED);
     }
 
     private static void read(RdbReader reader, Progress progress) throws IOException {
@@ -119,7 +120,7 @@ public final class Training {
         List<Manifest.Database> databases = List.of(new Manifest.Database(0, KEYS));
         Manifest.Shard shard = new Manifest.Shard(
                 0, SlotSet.ALL, "shard.rdb", 1, "0".repeat(64), now, "9.1.0", 11, databases, List.of(), 1);
-        return new Manifest(FOLDER, FOLDER, FOLDER, Cluster.Mode.CLUSTER, now, List.of(shard), Optional.empty());
+        return new Manifest(FOLDER, FOLDER, FOLDER, ClusterMode.CLUSTER, now, List.of(shard), Optional.empty());
     }
 
     /** Sends the smallest answer that the SDK accepts. The SDK ignores the name of the XML root, so one document serves all requests. */

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.valkey;
 
-import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,14 +12,13 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import com.gomomento.valkey.operator.valkey.read.MalformedReply;
 import com.gomomento.valkey.operator.valkey.read.NodesTable;
 import com.gomomento.valkey.operator.valkey.read.ReportBudget;
 import com.gomomento.valkey.operator.valkey.wire.Reply;
 import com.gomomento.valkey.operator.valkey.wire.Resp;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.core.access;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
-import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.secret.PasswordBytes;
 import java.util.HexFormat;
@@ -33,7 +32,7 @@ public final class Binding {
         data.put("host", host);
         data.put("port", Integer.toString(port));
         data.put("username", Account.DEFAULT);
-        data.put(Password.KEY, plain);
+        data.put(SecretText.PASSWORD_KEY, plain);
         data.put("uri", scheme + "://" + Account.DEFAULT + ":" + percentEncoded(plain) + "@" + host + ":" + port);
         authorities.ifPresent(pem -> data.put("ca.crt", pem));
         return new Catalog.Secret(data);
@@ -41,7 +40,7 @@ public final class Binding {
 
     /** Returns the password in such a Secret. */
     public static Optional<SecretText> password(Catalog.Secret binding) {
-        return Optional.ofNullable(binding.data().get(Password.KEY))
+        return Optional.ofNullable(binding.data().get(SecretText.PASSWORD_KEY))
                 .filter(text -> !text.isBlank())
                 .map(SecretText::of);
     }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.backup;
 
+import com.gomomento.valkey.operator.core.model.SecretText;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,8 +72,8 @@ public sealed interface Bootstrap {
             int pauseSeconds,
             String passwordKey) {
 
-        /** The key of the password unless the spec names another. */
-        public static final String PASSWORD_KEY = "password";
+        /** The {@code pauseSeconds} unless the spec has others. */
+        public static final int DEFAULT_PAUSE_SECONDS = 3600;
 
         /** The status has a digest of this text. It leaves the usual key out, so that an upgrade of the operator does not restart an import. */
         @Override
@@ -82,7 +83,7 @@ public sealed interface Bootstrap {
                     + ", certificateSecret=" + certificateSecret + ", credentialsSecret=" + credentialsSecret
                     + ", method=" + method
                     + ", pauseSeconds=" + pauseSeconds
-                    + (passwordKey.equals(PASSWORD_KEY) ? "" : ", passwordKey=" + passwordKey) + "]";
+                    + (passwordKey.equals(SecretText.PASSWORD_KEY) ? "" : ", passwordKey=" + passwordKey) + "]";
         }
     }
 }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.backup;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a mover last said, or what Kubernetes says of its pod.
@@ -17,16 +18,34 @@ public record MoverReport(Stage stage, String message, Progress progress, boolea
     /** How far a mover is. */
     public enum Stage {
         /** Its container does not run yet. The message may say why. */
-        STARTING,
-        CHECKING,
-        COPYING,
-        FOLLOWING,
-        CUTTING_OVER,
-        COMPLETED,
+        STARTING("Starting"),
+        CHECKING("Checking"),
+        COPYING("Copying"),
+        FOLLOWING("Following"),
+        CUTTING_OVER("CuttingOver"),
+        COMPLETED("Completed"),
         /** Another try may work. */
-        FAILED,
+        FAILED("Failed"),
         /** Another try with the same inputs would end the same way. */
-        REFUSED
+        REFUSED("Refused");
+
+        private final String word;
+
+        Stage(String word) {
+            this.word = word;
+        }
+
+        /** Returns the stage that a mover's report names. No mover reports {@link #STARTING}. */
+        public static Optional<Stage> reported(String word) {
+            return Stream.of(values())
+                    .filter(stage -> stage != STARTING && stage.word.equals(word))
+                    .findFirst();
+        }
+
+        /** Returns the word in a report. It never changes, because a mover may be of an earlier release than its operator. */
+        public String word() {
+            return word;
+        }
     }
 
     /**

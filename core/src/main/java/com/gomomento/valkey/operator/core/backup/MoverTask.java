@@ -18,8 +18,35 @@ import java.util.Optional;
  */
 public record MoverTask(String token, Job job, Optional<Servers> servers, Optional<Resources> serverSize) {
 
+    /** What a mover does. Its task has the name in lower case. */
+    public enum Action {
+        BACKUP,
+        DELETE,
+        RESTORE,
+        /** Finds out whether a restore would work, and writes nothing. */
+        CHECK,
+        /** Lists the backups in the store. */
+        LIST,
+        IMPORT
+    }
+
     /** The kind of work. */
     public sealed interface Job {
+        /** Returns what such a mover does. */
+        default Action action() {
+            return switch (this) {
+                case Take _ -> Action.BACKUP;
+                case Delete _ -> Action.DELETE;
+                case Restore restore ->
+                    switch (restore.extent()) {
+                        case LIST -> Action.LIST;
+                        case CHECK -> Action.CHECK;
+                        case COPY -> Action.RESTORE;
+                    };
+                case Import _ -> Action.IMPORT;
+            };
+        }
+
         /** Returns the user with which such a mover logs in, and after which its pod is named. */
         default MoverUser user() {
             return switch (this) {

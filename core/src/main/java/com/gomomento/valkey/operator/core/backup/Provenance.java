@@ -1,7 +1,9 @@
 package com.gomomento.valkey.operator.core.backup;
 
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -25,5 +27,17 @@ public record Provenance(
     /** Copies the list. */
     public Provenance {
         continues = List.copyOf(continues);
+    }
+
+    /** Returns its fields in JSON, which are the same in a mover's task and in a backup's manifest. */
+    public Map<String, Object> fields() {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("clusterUID", clusterUid);
+        fields.put("formedAt", formedAt.toString());
+        fields.put("afterLoss", afterLoss);
+        fields.put("continues", continues);
+        restoredFrom.ifPresent(name -> fields.put("restoredFrom", name));
+        goesBackTo.ifPresent(name -> fields.put("goesBackTo", name));
+        return fields;
     }
 }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.declare;
 
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,9 +16,6 @@ public record Password(Optional<UserDeclaration.SecretKey> secretRef, long grace
 
     /** The operator generates the password, and a changed one stays valid for an hour. */
     public static final Password GENERATED = new Password(Optional.empty(), 3600);
-
-    /** The key of the password in the Secrets that the operator writes. */
-    public static final String KEY = "password";
 
     /** The operator sets this annotation on a ValkeyCluster that has a generated password without {@code spec.password}. */
     public static final String IMPLIED = SpecResolver.RESERVED_PREFIX + "password";
@@ -56,7 +54,8 @@ public record Password(Optional<UserDeclaration.SecretKey> secretRef, long grace
 
     /** Returns where the present password is. */
     public UserDeclaration.SecretKey source(ClusterKey cluster) {
-        return secretRef.orElseGet(() -> new UserDeclaration.SecretKey(generatedSecret(cluster), KEY));
+        return secretRef.orElseGet(
+                () -> new UserDeclaration.SecretKey(generatedSecret(cluster), SecretText.PASSWORD_KEY));
     }
 
     /** Returns the user without its rights. As with {@code requirepass}, connections outlive their password, unless the user wants it to end at once. */

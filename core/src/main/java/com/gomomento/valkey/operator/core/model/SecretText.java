@@ -9,6 +9,9 @@ import java.security.MessageDigest;
  */
 public final class SecretText {
 
+    /** The key of the password in the Secrets that the operator writes, and in those of users unless a spec names another. */
+    public static final String PASSWORD_KEY = "password";
+
     private final String value;
 
     private SecretText(String value) {

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.backup;
 
+import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +19,7 @@ public final class Backups {
             Optional.empty(),
             Optional.empty(),
             60,
-            Bootstrap.Source.PASSWORD_KEY);
+            SecretText.PASSWORD_KEY);
 
     private Backups() {}
 

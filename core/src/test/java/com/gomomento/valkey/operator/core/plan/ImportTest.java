@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +44,7 @@ class ImportTest {
     private static BackupScene importingFrom(String address) {
         Optional<String> none = Optional.empty();
         return BackupScene.creating(new Bootstrap.Import(
-                new Bootstrap.Source(address, false, none, none, none, none, none, 60, Bootstrap.Source.PASSWORD_KEY),
+                new Bootstrap.Source(address, false, none, none, none, none, none, 60, SecretText.PASSWORD_KEY),
                 false));
     }
 

@@ -4,15 +4,16 @@ import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
-import com.gomomento.valkey.operator.core.backup.Provenance;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -23,7 +24,6 @@ import java.util.TreeMap;
  */
 final class MoverFiles {
     static final String DIR = "/etc/mover/";
-    static final String PASSWORD = "password";
 
     private final ClusterDeclaration owner;
     private final List<Map<String, Object>> volumes = new ArrayList<>();
@@ -32,13 +32,14 @@ final class MoverFiles {
 
     MoverFiles(ClusterDeclaration owner, MoverTask task) {
         this.owner = owner;
+        json.put("action", task.job().action().name().toLowerCase(Locale.ROOT));
         json.put("resultFile", "/dev/termination-log");
         task.servers()
                 .ifPresent(servers ->
                         json.put("cluster", cluster(servers, task.job().user())));
         switch (task.job()) {
             case MoverTask.Take take -> ofTake(take);
-            case MoverTask.Delete(Store store, Backup backup) -> ofBackup("delete", store, backup);
+            case MoverTask.Delete(Store store, Backup backup) -> ofBackup(store, backup);
             case MoverTask.Restore restore -> ofRestore(restore);
             case MoverTask.Import(Bootstrap.Source source) -> ofImport(source);
         }
@@ -77,33 +78,17 @@ final class MoverFiles {
     }
 
     private void ofTake(MoverTask.Take take) {
-        ofBackup("backup", take.store(), take.backup());
-        Provenance provenance = take.provenance();
-        Map<String, Object> fields = new TreeMap<>(Map.of(
-                "clusterUID", provenance.clusterUid(),
-                "formedAt", provenance.formedAt().toString(),
-                "continues", provenance.continues(),
-                "afterLoss", provenance.afterLoss()));
-        provenance.restoredFrom().ifPresent(name -> fields.put("restoredFrom", name));
-        provenance.goesBackTo().ifPresent(name -> fields.put("goesBackTo", name));
-        json.put("provenance", fields);
+        ofBackup(take.store(), take.backup());
+        json.put("provenance", new TreeMap<>(take.provenance().fields()));
         json.put("mayWrite", take.mayWrite());
     }
 
-    private void ofBackup(String action, Store store, Backup backup) {
-        json.put("action", action);
+    private void ofBackup(Store store, Backup backup) {
         json.put("store", store(store, false));
         json.put("backup", Map.of("name", backup.name(), "id", backup.uid()));
     }
 
     private void ofRestore(MoverTask.Restore restore) {
-        json.put(
-                "action",
-                switch (restore.extent()) {
-                    case LIST -> "list";
-                    case CHECK -> "check";
-                    case COPY -> "restore";
-                });
         json.put("store", store(restore.store(), true));
         if (restore.name().isPresent()) {
             Map<String, Object> backup =
@@ -129,7 +114,7 @@ final class MoverFiles {
         source.method().ifPresent(method -> fields.put("method", method));
         source.credentialsSecret()
                 .ifPresent(name -> addCredentials(fields, "source", name, "username", source.passwordKey()));
-        if (!source.passwordKey().equals(PASSWORD)) {
+        if (!source.passwordKey().equals(SecretText.PASSWORD_KEY)) {
             fields.put("passwordKey", source.passwordKey());
         }
         if (source.tls()) {
@@ -141,7 +126,6 @@ final class MoverFiles {
             });
             fields.put("tls", tls);
         }
-        json.put("action", "import");
         json.put("source", fields);
     }
 
@@ -191,7 +175,9 @@ final class MoverFiles {
                 "name", key.name(),
                 "mode", owner.reach().mode().word(),
                 "username", user.username(),
-                "passwordFile", secret("login", Names.moverLogin(key, user).name(), false, PASSWORD) + "/" + PASSWORD,
+                "passwordFile",
+                        secret("login", Names.moverLogin(key, user).name(), false, SecretText.PASSWORD_KEY) + "/"
+                                + SecretText.PASSWORD_KEY,
                 "shards", servers.shards().stream().map(MoverFiles::shard).toList()));
         if (owner.tlsSecret().isPresent()) {
             String name = Names.certificates(key).name();

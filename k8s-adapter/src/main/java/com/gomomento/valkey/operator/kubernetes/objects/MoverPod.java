@@ -63,7 +63,7 @@ public final class MoverPod {
 
     /** Returns the Secret with the mover's password. */
     public static Secret login(ClusterDeclaration owner, MoverUser user, SecretText password) {
-        Map<String, String> data = Map.of(MoverFiles.PASSWORD, OwnedObjects.base64(password.reveal()));
+        Map<String, String> data = Map.of(SecretText.PASSWORD_KEY, OwnedObjects.base64(password.reveal()));
         return OwnedObjects.secret(owner, Names.moverLogin(owner.key(), user), data)
                 .build();
     }

@@ -22,15 +22,6 @@ import java.util.stream.Stream;
 public final class MoverReader {
     private static final int LONGEST_MESSAGE = 700;
 
-    private static final Map<String, MoverReport.Stage> STAGES = Map.of(
-            "Checking", MoverReport.Stage.CHECKING,
-            "Copying", MoverReport.Stage.COPYING,
-            "Following", MoverReport.Stage.FOLLOWING,
-            "CuttingOver", MoverReport.Stage.CUTTING_OVER,
-            "Completed", MoverReport.Stage.COMPLETED,
-            "Failed", MoverReport.Stage.FAILED,
-            "Refused", MoverReport.Stage.REFUSED);
-
     private MoverReader() {}
 
     /** A pod with the label of movers. It moves data or reads a volume, or neither if the operator can't have made it. */
@@ -68,9 +59,10 @@ public final class MoverReader {
     /** Reads a line of a mover's log, or its termination message; empty if that is no report. */
     public static Optional<MoverReport> report(KubeObject line) {
         Optional<String> stage = line.text("state")
-                .map(state -> state.equals("Running") ? line.text("phase").orElse("Checking") : state);
+                .map(state ->
+                        state.equals("Running") ? line.text("phase").orElse(MoverReport.Stage.CHECKING.word()) : state);
         try {
-            return stage.map(STAGES::get)
+            return stage.flatMap(MoverReport.Stage::reported)
                     .map(known -> new MoverReport(
                             known,
                             clipped(line.text("message").orElse("")),

@@ -4,7 +4,6 @@ import com.gomomento.valkey.operator.core.access.Binding;
 import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.objects.Metadata;
@@ -141,7 +140,10 @@ public final class OwnedObjects {
 
     /** The Secret with a generated password. It has no owner, because it may have to outlive the cluster, as its volumes do. */
     public static Secret generatedPassword(ClusterDeclaration owner, SecretText password) {
-        return secret(owner, Names.generatedPassword(owner.key()), encoded(Map.of(Password.KEY, password.reveal())))
+        return secret(
+                        owner,
+                        Names.generatedPassword(owner.key()),
+                        encoded(Map.of(SecretText.PASSWORD_KEY, password.reveal())))
                 .editMetadata()
                 .withOwnerReferences(List.of())
                 .withAnnotations(Metadata.defaults(ObjectRef.Kind.CLAIM).annotations())

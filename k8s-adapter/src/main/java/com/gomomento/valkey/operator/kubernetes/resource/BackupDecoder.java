@@ -124,9 +124,7 @@ final class BackupDecoder {
     }
 
     private static SlotSet slots(String text) {
-        return SlotSet.of(Stream.of(text.split(","))
-                .map(SlotRange::parse)
-                .toList());
+        return SlotSet.of(Stream.of(text.split(",")).map(SlotRange::parse).toList());
     }
 
     private static long count(Fields fields, String name) {

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.backup.MoverResources;
 import com.gomomento.valkey.operator.core.backup.Schedule;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,6 @@ import java.util.regex.Pattern;
 
 /** Reads {@code spec.backup}, {@code spec.bootstrap} and {@code spec.mover}. */
 final class BackupFields {
-    private static final int DEFAULT_PAUSE_SECONDS = 3600;
 
     private static final Pattern AGE_PART = Pattern.compile("\\G\\s*(\\d{1,6})\\s*([wdhms])");
 
@@ -160,8 +160,8 @@ final class BackupFields {
                 secret(from, "certificateSecretRef"),
                 secret(from, "credentialsSecretRef"),
                 from.text("method"),
-                from.integer("pauseSeconds").orElse(DEFAULT_PAUSE_SECONDS),
-                from.object("credentialsSecretRef").text("key").orElse(Bootstrap.Source.PASSWORD_KEY));
+                from.integer("pauseSeconds").orElse(Bootstrap.Source.DEFAULT_PAUSE_SECONDS),
+                from.object("credentialsSecretRef").text("key").orElse(SecretText.PASSWORD_KEY));
     }
 
     private static Optional<String> secret(Fields parent, String name) {

@@ -1,10 +1,10 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
 
-import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.AffinityTerm;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.PodOptions;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.objects.Conventions;
 import com.gomomento.valkey.operator.core.objects.Metadata;
 import java.util.ArrayList;
@@ -94,6 +94,6 @@ final class PodFields {
                         .map(name -> new Exporter.Login(
                                 name,
                                 secret.requiredText("name"),
-                                secret.text("key").orElse(Password.KEY)))));
+                                secret.text("key").orElse(SecretText.PASSWORD_KEY)))));
     }
 }

@@ -4,13 +4,13 @@ import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.LoginOptions;
-import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.declare.Restrictions;
 import com.gomomento.valkey.operator.core.declare.Selector;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ServerModule;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.Tls;
@@ -211,7 +211,7 @@ public final class ResourceDecoder {
 
     static UserDeclaration.SecretKey readSecretKey(Fields secret) {
         return new UserDeclaration.SecretKey(
-                secret.requiredText("name"), secret.text("key").orElse(Password.KEY));
+                secret.requiredText("name"), secret.text("key").orElse(SecretText.PASSWORD_KEY));
     }
 
     private static Toleration readToleration(Fields toleration) {

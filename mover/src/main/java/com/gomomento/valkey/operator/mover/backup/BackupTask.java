@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.backup;
 
+import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.manifest.StoredBackups;
@@ -72,7 +73,7 @@ public record BackupTask(Task task, Progress progress) {
         slots.forEach((shard, owned) -> {
             progress.message("shard " + (shards.size() + 1) + " of " + slots.size() + ", from pod "
                     + shard.source().pod());
-            progress.phase(Progress.Phase.COPYING);
+            progress.phase(Stage.COPYING);
             String file = run.file(shard.index());
             Manifest.Shard copied =
                     new ShardCopy(cluster, shard, owned, cancellation, progress).into(store, folder.path(file), file);

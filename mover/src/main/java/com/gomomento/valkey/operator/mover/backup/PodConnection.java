@@ -1,32 +1,29 @@
 package com.gomomento.valkey.operator.mover.backup;
 
-import com.gomomento.valkey.operator.mover.sink.Servers;
-import com.gomomento.valkey.operator.valkey.protocol.NodeLine;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.NodeLine;
+import com.gomomento.valkey.operator.mover.sink.Servers;
 import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.wire.ClusterNodes;
 import com.gomomento.valkey.operator.mover.wire.Connection;
-import com.gomomento.valkey.operator.mover.wire.Endpoint;
-import com.gomomento.valkey.operator.mover.wire.FirstContact;
 import com.gomomento.valkey.operator.mover.wire.Info;
 import com.gomomento.valkey.operator.mover.wire.Psync;
-import com.gomomento.valkey.operator.mover.wire.ServerError;
 import com.gomomento.valkey.operator.mover.wire.Snapshot;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 
 /** A connection to the server that the task names, verified by its id. Each error is a {@link Failure} that names the pod. */
 final class PodConnection implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final Cluster.Mode mode;
+    private final ClusterMode mode;
     private final Cluster.Node node;
     private final Connection connection;
 
-    private PodConnection(Cluster.Mode mode, Cluster.Node node, Connection connection) {
+    private PodConnection(ClusterMode mode, Cluster.Node node, Connection connection) {
         this.mode = mode;
         this.node = node;
         this.connection = connection;
@@ -76,7 +73,7 @@ final class PodConnection implements AutoCloseable {
         if (!info("replication").is("role", "master")) {
             throw new Failure("pod " + node.pod() + " is no longer a primary");
         }
-        if (mode == Cluster.Mode.STANDALONE) {
+        if (mode == ClusterMode.STANDALONE) {
             return SlotSet.ALL;
         }
         NodeLine myself = myself();

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.mover.imports;
 import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
 import static com.gomomento.valkey.operator.valkey.protocol.RespWriter.words;
 
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.mover.sink.Primary;
 import com.gomomento.valkey.operator.mover.sink.Servers;
 import com.gomomento.valkey.operator.mover.sink.Target;
@@ -158,7 +159,7 @@ final class Destination implements AutoCloseable {
     }
 
     boolean isCluster() {
-        return cluster.mode() == Cluster.Mode.CLUSTER;
+        return cluster.mode() == ClusterMode.CLUSTER;
     }
 
     boolean hasImportMode() {

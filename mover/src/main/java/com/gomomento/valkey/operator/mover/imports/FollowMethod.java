@@ -2,8 +2,8 @@ package com.gomomento.valkey.operator.mover.imports;
 
 import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
 
+import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
 import com.gomomento.valkey.operator.mover.task.Failure;
-import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.wire.Info;
 import com.gomomento.valkey.operator.mover.wire.ServerError;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class FollowMethod {
             context.destination().empty();
             context.destination().enterImportMode();
             CommandTable table = context.destination().commands();
-            context.progress().phase(Progress.Phase.COPYING);
+            context.progress().phase(Stage.COPYING);
             for (int i = 0; i < links.size(); i++) {
                 ShardFollower follower =
                         new ShardFollower(context.shards().get(i), links.get(i), context.progress(), warnings);
@@ -64,7 +64,7 @@ final class FollowMethod {
             }
             watchUntil(() -> followers.stream().allMatch(ShardFollower::hasCopied));
             checkAndReport();
-            context.progress().phase(Progress.Phase.FOLLOWING);
+            context.progress().phase(Stage.FOLLOWING);
             watchUntil(this::cutsOver);
         } finally {
             links.forEach(ReplicationLink::close);
@@ -137,7 +137,7 @@ final class FollowMethod {
         if (!nextTry.hasPassed() || !rehearses()) {
             return false;
         }
-        context.progress().phase(Progress.Phase.CUTTING_OVER);
+        context.progress().phase(Stage.CUTTING_OVER);
         Optional<WritePause> pause = canPause ? Optional.of(WritePause.begin(context.shards())) : Optional.empty();
         List<Info> source = context.readInfos();
         if (drains(source, Deadline.in(DRAIN))) {
@@ -150,7 +150,7 @@ final class FollowMethod {
         }
         nextTry = Deadline.in(BETWEEN_PAUSES);
         checkAndReport();
-        context.progress().phase(Progress.Phase.FOLLOWING);
+        context.progress().phase(Stage.FOLLOWING);
         return false;
     }
 

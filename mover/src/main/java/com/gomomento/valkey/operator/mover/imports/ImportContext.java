@@ -31,7 +31,7 @@ record ImportContext(
     }
 
     Duration pause() {
-        return Duration.ofSeconds(source.pauseSeconds());
+        return Duration.ofSeconds(source.spec().pauseSeconds());
     }
 
     String pausedMessage() {

@@ -5,7 +5,6 @@ import com.gomomento.valkey.operator.mover.task.Source;
 import com.gomomento.valkey.operator.mover.task.Task;
 import com.gomomento.valkey.operator.mover.wire.Info;
 import java.util.List;
-import java.util.Optional;
 
 /** Copies a running Redis or Valkey into a new cluster that is closed to clients, and cuts over when the user asks for it. */
 public record ImportTask(Task task, Progress progress) {
@@ -24,14 +23,14 @@ public record ImportTask(Task task, Progress progress) {
             List<Info> infos = context.readInfos();
             destination.refuseItself(infos);
             destination.admit(infos, context.warnings());
-            if (source.method().equals(Optional.of(Source.Method.SCAN))) {
+            if (source.mustScan()) {
                 new ScanMethod(context).run("the import has scanned the source");
                 return;
             }
             try {
                 new FollowMethod(context).run(infos);
             } catch (ReplicationLink.Forbidden e) {
-                if (source.method().isPresent()) {
+                if (source.spec().method().isPresent()) {
                     throw e;
                 }
                 new ScanMethod(context).run("the source forbids replication, so the import has scanned it");

@@ -2,8 +2,8 @@ package com.gomomento.valkey.operator.mover.imports;
 
 import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
 
+import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
 import com.gomomento.valkey.operator.mover.task.Failure;
-import com.gomomento.valkey.operator.mover.task.Progress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,12 +30,12 @@ final class ScanMethod {
      * @param why the beginning of the message that says that the import does not follow
      */
     void run(String why) {
-        context.progress().phase(Progress.Phase.COPYING);
+        context.progress().phase(Stage.COPYING);
         WriteCounters before = pass(context.destination()::check);
         warnings.report(
                 context.progress(),
                 why + ", and does not follow later writes; stop all writes to the source before the cut-over");
-        context.progress().phase(Progress.Phase.FOLLOWING);
+        context.progress().phase(Stage.FOLLOWING);
         waitUntil(context::isCutOverAsked, context.destination()::check);
         cutOver(before);
     }
@@ -45,7 +45,7 @@ final class ScanMethod {
         context.shards().forEach(SourceShard::close);
         boolean mayPause = WritePause.obstacle(context.shards()).isEmpty();
         warnings.report(context.progress(), "");
-        context.progress().phase(Progress.Phase.CUTTING_OVER);
+        context.progress().phase(Stage.CUTTING_OVER);
         List<String> unpauses = mayPause ? WritePause.unpauses(context.shards()) : List.of();
         Optional<WritePause> pause = mayPause ? Optional.of(WritePause.begin(context.shards())) : Optional.empty();
         WriteCounters before = counters().since(beforeFirstPass) == WriteCounters.Verdict.UNCHANGED

@@ -1,8 +1,9 @@
 package com.gomomento.valkey.operator.mover.imports;
 
-import com.gomomento.valkey.operator.valkey.protocol.NodeLine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.observe.NodeLine;
 import com.gomomento.valkey.operator.core.secret.PasswordBytes;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Refusal;
@@ -45,12 +46,14 @@ final class SourceAccess {
             "(?:(?:redis|valkey)(?<tls>s)?://)?(?:\\[(?<ip>[0-9a-fA-F:.]+)]|(?<host>[\\w.-]+))(?::(?<port>\\d{1,5}))?(?:/0?)?");
 
     private final Source source;
+    private final Bootstrap.Source spec;
     private final Optional<SSLContext> context;
     private final Endpoint seed;
 
     SourceAccess(Source source) {
         this.source = source;
-        Matcher address = ADDRESS.matcher(source.address().strip());
+        this.spec = source.spec();
+        Matcher address = ADDRESS.matcher(spec.address().strip());
         int port = address.matches()
                 ? Integer.parseInt(Objects.requireNonNullElse(address.group("port"), DEFAULT_PORT))
                 : 0;
@@ -60,11 +63,8 @@ final class SourceAccess {
                     + " and without a database; all databases are imported");
         }
         String host = Objects.requireNonNullElse(address.group("ip"), address.group("host"));
-        context = source.tls().isPresent() || address.group("tls") != null
-                ? Optional.of(context(source.tls()))
-                : Optional.empty();
-        seed = new Endpoint(
-                host, port, tls(source.tls().flatMap(Source.Tls::serverName).orElse(host)), login());
+        context = spec.tls() || address.group("tls") != null ? Optional.of(context()) : Optional.empty();
+        seed = new Endpoint(host, port, tls(spec.serverName().orElse(host)), login());
     }
 
     /** Returns the server that the spec names. */
@@ -99,7 +99,7 @@ final class SourceAccess {
             Connection.open(endpoint, timeout).close();
             return endpoint;
         } catch (SSLHandshakeException e) {
-            if (source.tls().flatMap(Source.Tls::serverName).isPresent()) {
+            if (spec.serverName().isPresent()) {
                 throw e;
             }
             return new Endpoint(
@@ -127,7 +127,7 @@ final class SourceAccess {
         String what;
         if (code.equals("WRONGPASS")) {
             what = "refuses the username or password in the Secret "
-                    + source.credentialsSecret().orElse("");
+                    + spec.credentialsSecret().orElse("");
         } else if (code.equals("NOAUTH")) {
             what = "asks for a password; name its Secret and its key in " + FIELD + ".credentialsSecretRef";
         } else if (code.equals("NOPERM")) {
@@ -147,12 +147,12 @@ final class SourceAccess {
     private Optional<Login> login() {
         return source.credentialsDir().map(folder -> {
             Path usernameFile = folder.resolve("username");
-            Optional<String> secret = source.credentialsSecret();
+            Optional<String> secret = spec.credentialsSecret();
             String username = Files.exists(usernameFile)
                     ? read(usernameFile, "username", secret).strip()
                     : "";
             String password = PasswordBytes.withoutLineBreak(
-                    read(folder.resolve(source.passwordKey()), source.passwordKey(), secret));
+                    read(folder.resolve(spec.passwordKey()), spec.passwordKey(), secret));
             return new Login(username.isEmpty() ? Optional.empty() : Optional.of(username), password);
         });
     }
@@ -168,18 +168,16 @@ final class SourceAccess {
         });
     }
 
-    private static SSLContext context(Optional<Source.Tls> tls) {
+    private SSLContext context() {
         try {
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             // Without a store, the JDK's public CAs count.
-            trust.init(tls.filter(t -> t.caFile().isPresent())
-                    .map(SourceAccess::authorities)
-                    .orElse(null));
+            trust.init(source.caFile().map(this::authorities).orElse(null));
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
-                    tls.filter(t -> t.certFile().isPresent() && t.keyFile().isPresent()).stream()
-                            .map(SourceAccess::identity)
-                            .toArray(KeyManager[]::new),
+                    source.certFile().isPresent() && source.keyFile().isPresent()
+                            ? new KeyManager[] {identity()}
+                            : new KeyManager[0],
                     trust.getTrustManagers(),
                     null);
             return context;
@@ -188,9 +186,9 @@ final class SourceAccess {
         }
     }
 
-    private static KeyStore authorities(Source.Tls tls) {
-        byte[] pem = read(tls.caFile().orElseThrow(), "ca.crt", tls.caSecret()).getBytes(UTF_8);
-        String wrong = "ca.crt in the Secret " + tls.caSecret().orElse("") + " is no certificate in PEM";
+    private KeyStore authorities(Path caFile) {
+        byte[] pem = read(caFile, "ca.crt", spec.caSecret()).getBytes(UTF_8);
+        String wrong = "ca.crt in the Secret " + spec.caSecret().orElse("") + " is no certificate in PEM";
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
@@ -207,15 +205,16 @@ final class SourceAccess {
         }
     }
 
-    private static KeyManager identity(Source.Tls tls) {
+    private KeyManager identity() {
         try {
             return TlsSockets.identity(
-                    read(tls.certFile().orElseThrow(), "tls.crt", tls.certificateSecret()),
-                    read(tls.keyFile().orElseThrow(), "tls.key", tls.certificateSecret()));
+                    read(source.certFile().orElseThrow(), "tls.crt", spec.certificateSecret()),
+                    read(source.keyFile().orElseThrow(), "tls.key", spec.certificateSecret()));
         } catch (GeneralSecurityException e) {
             throw new Failure(
                     "tls.crt and tls.key in the Secret "
-                            + tls.certificateSecret().orElse("") + " are no certificate and its unencrypted key in PEM",
+                            + spec.certificateSecret().orElse("")
+                            + " are no certificate and its unencrypted key in PEM",
                     e);
         }
     }

@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.mover.imports;
 
-import com.gomomento.valkey.operator.valkey.protocol.NodeLine;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.NodeLine;
 import com.gomomento.valkey.operator.mover.rdb.RdbException;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Refusal;

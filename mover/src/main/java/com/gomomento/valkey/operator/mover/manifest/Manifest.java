@@ -1,11 +1,10 @@
 package com.gomomento.valkey.operator.mover.manifest;
 
 import com.gomomento.valkey.operator.core.backup.Provenance;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.store.Store;
-import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Fields;
-import com.gomomento.valkey.operator.mover.task.ProvenanceFields;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -28,7 +27,7 @@ public record Manifest(
         String id,
         String namespace,
         String cluster,
-        Cluster.Mode mode,
+        ClusterMode mode,
         Instant takenAt,
         List<Shard> shards,
         Optional<Provenance> provenance) {
@@ -92,10 +91,10 @@ public record Manifest(
                 fields.text("id"),
                 fields.text("namespace"),
                 fields.text("cluster"),
-                fields.choice("mode", Cluster.Mode.class),
+                fields.choice("mode", ClusterMode.class),
                 fields.time("takenAt"),
                 fields.objects("shards").stream().map(Manifest::shard).toList(),
-                fields.optionalObject(ProvenanceFields.NAME).map(ProvenanceFields::read));
+                fields.provenance());
         if (!coverEachSlotOnce(manifest.shards.stream().map(Shard::slots).toList())) {
             throw new Refusal(location + " is damaged: its shards don't cover each slot exactly once");
         }
@@ -150,9 +149,9 @@ public record Manifest(
                 .put("id", id)
                 .put("namespace", namespace)
                 .put("cluster", cluster)
-                .put("mode", mode == Cluster.Mode.CLUSTER ? "Cluster" : "Standalone")
+                .put("mode", mode.word())
                 .put("takenAt", takenAt.toString());
-        provenance.ifPresent(known -> ProvenanceFields.write(known, root));
+        provenance.ifPresent(known -> root.set("provenance", Fields.JSON.valueToTree(known.fields())));
         ArrayNode list = root.putArray("shards");
         for (Shard shard : shards) {
             ObjectNode entry = list.addObject()

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.sink;
 
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.rdb.Entry;
@@ -35,7 +36,7 @@ import java.util.regex.Pattern;
  * @param modules the names of the loaded modules
  */
 public record Primary(
-        Cluster.Mode mode,
+        ClusterMode mode,
         Cluster.Shard shard,
         SlotSet slots,
         Version version,
@@ -75,7 +76,7 @@ public record Primary(
         }
     }
 
-    static Primary read(Cluster.Mode mode, Cluster.Shard shard, Connection connection) throws IOException {
+    static Primary read(ClusterMode mode, Cluster.Shard shard, Connection connection) throws IOException {
         SlotSet slots = Servers.slots(mode, shard.primary(), connection::call);
         Info info = Info.read(connection);
         Info config = config(connection, databasesDirective(mode));
@@ -118,8 +119,8 @@ public record Primary(
         return new Info(values);
     }
 
-    private static String databasesDirective(Cluster.Mode mode) {
-        return mode == Cluster.Mode.CLUSTER ? "cluster-databases" : "databases";
+    private static String databasesDirective(ClusterMode mode) {
+        return mode == ClusterMode.CLUSTER ? "cluster-databases" : "databases";
     }
 
     /** Returns the name of its pod. */
@@ -150,7 +151,7 @@ public record Primary(
         String remedy = "set " + databasesDirective(mode) + " to " + (database + 1L)
                 + " or more in spec.valkey of the ValkeyConfig";
         throw new Refusal("the data has keys in database " + database + ", which the servers lack; "
-                + (mode == Cluster.Mode.CLUSTER && version.isOlderThan(9, 0)
+                + (mode == ClusterMode.CLUSTER && version.isOlderThan(9, 0)
                         ? "use Standalone mode, or use Valkey 9 and " + remedy
                         : remedy));
     }
@@ -190,6 +191,6 @@ public record Primary(
     public Refusal tooSmall(String whatHappened) {
         return new Refusal("the data does not fit into shard " + shard.index() + ", because pod " + pod() + " "
                 + whatHappened + "; raise spec.resources.memory of the ValkeyConfig"
-                + (mode == Cluster.Mode.CLUSTER ? ", or add shards" : ""));
+                + (mode == ClusterMode.CLUSTER ? ", or add shards" : ""));
     }
 }

@@ -1,7 +1,8 @@
 package com.gomomento.valkey.operator.mover.sink;
 
-import com.gomomento.valkey.operator.valkey.protocol.NodeLine;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.NodeLine;
 import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Sleep;
@@ -78,7 +79,7 @@ public final class Servers {
 
     /** Returns the id by which a task names the server at the other end. */
     public static String id(Cluster cluster, Connection connection) throws IOException {
-        return cluster.mode() == Cluster.Mode.CLUSTER
+        return cluster.mode() == ClusterMode.CLUSTER
                 ? ClusterNodes.read(connection).myself().id()
                 : Info.read(connection, "server").text("run_id");
     }
@@ -93,11 +94,11 @@ public final class Servers {
     }
 
     /** Returns the slots that a server owns and is not giving away. It fails if the server is no primary. */
-    static SlotSet slots(Cluster.Mode mode, Cluster.Node node, Caller server) throws IOException {
+    static SlotSet slots(ClusterMode mode, Cluster.Node node, Caller server) throws IOException {
         if (!Info.parse(server.call("INFO", "replication").text()).is("role", "master")) {
             throw new Failure("pod " + node.pod() + " is no longer a primary");
         }
-        if (mode == Cluster.Mode.STANDALONE) {
+        if (mode == ClusterMode.STANDALONE) {
             return SlotSet.ALL;
         }
         NodeLine myself =

@@ -39,23 +39,25 @@ final class S3Clients {
     private S3Clients() {}
 
     static S3Client of(StoreSpec.S3 spec) {
-        if (!spec.bucket().matches("[A-Za-z0-9._-]+")) {
+        if (!spec.place().bucket().matches("[A-Za-z0-9._-]+")) {
             throw new Refusal(
                     "s3.bucket must be only the bucket's name, without s3:// and without a folder, which belongs in s3.prefix");
         }
-        Optional<URI> endpoint = spec.endpoint().map(S3Clients::endpoint);
-        String region = region(spec.region(), endpoint, Optional.ofNullable(System.getenv("AWS_REGION")));
+        Optional<URI> endpoint = spec.place().endpoint().map(S3Clients::endpoint);
+        String region = region(spec.place().region(), endpoint, Optional.ofNullable(System.getenv("AWS_REGION")));
         UrlConnectionHttpClient.Builder http = http(endpoint.orElseGet(() -> amazon("s3", region)));
         if (spec.caFile().isPresent()) {
-            TrustManager[] trust = trust(spec.caFile().get(), spec.caSecret().orElse(""));
+            TrustManager[] trust =
+                    trust(spec.caFile().get(), spec.place().caSecret().orElse(""));
             http.tlsTrustManagersProvider(() -> trust);
         }
         S3ClientBuilder builder = S3Client.builder()
                 .httpClientBuilder(http)
                 .region(Region.of(region))
                 .credentialsProvider(S3Credentials.of(spec, region))
-                .crossRegionAccessEnabled(endpoint.isEmpty() && spec.region().isEmpty())
-                .forcePathStyle(spec.pathStyle().orElse(endpoint.isPresent()))
+                .crossRegionAccessEnabled(
+                        endpoint.isEmpty() && spec.place().region().isEmpty())
+                .forcePathStyle(spec.place().pathStyle().orElse(endpoint.isPresent()))
                 // Many compatible stores know neither the SDK's checksums nor its chunks.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)

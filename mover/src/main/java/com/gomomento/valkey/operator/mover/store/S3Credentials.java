@@ -41,8 +41,9 @@ final class S3Credentials {
     static AwsCredentialsProvider of(StoreSpec.S3 spec, String region) {
         if (spec.credentialsDir().isPresent()) {
             // Read for each request, because a session's token may be renewed during a long task.
-            return () ->
-                    read(spec.credentialsDir().get(), spec.credentialsSecret().orElse(""));
+            return () -> read(
+                    spec.credentialsDir().get(),
+                    spec.place().credentialsSecret().orElse(""));
         }
         if (variable("AWS_ACCESS_KEY_ID").isPresent()) {
             return EnvironmentVariableCredentialsProvider.create();

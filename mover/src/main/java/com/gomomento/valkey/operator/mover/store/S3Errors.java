@@ -67,17 +67,20 @@ final class S3Errors {
     }
 
     private static String answered(StoreSpec.S3 spec, AwsServiceException e) {
-        String credentials =
-                spec.credentialsSecret().map(name -> "the Secret " + name).orElse("the service account");
+        String credentials = spec.place()
+                .credentialsSecret()
+                .map(name -> "the Secret " + name)
+                .orElse("the service account");
         // The JDK drops the document of a 401, with which R2 refuses a key.
         String code = e.statusCode() == 401 ? "Unauthorized" : code(e);
         return switch (code) {
-            case "NoSuchBucket" -> "the bucket " + spec.bucket() + " does not exist; create it, or correct s3.bucket";
+            case "NoSuchBucket" ->
+                "the bucket " + spec.place().bucket() + " does not exist; create it, or correct s3.bucket";
             case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken", "Unauthorized" ->
                 "the store doesn't accept the credentials of " + credentials + " (" + code + "); correct them";
             case "AccessDenied" ->
                 "the store denies it to the credentials of " + credentials + "; give them the right"
-                        + (spec.encryption().isEmpty()
+                        + (spec.place().encryption().isEmpty()
                                 ? ", or set s3.encryption if the bucket's policy demands that of uploads"
                                 : "");
             case "PermanentRedirect", "AuthorizationHeaderMalformed", "IllegalLocationConstraintException" ->

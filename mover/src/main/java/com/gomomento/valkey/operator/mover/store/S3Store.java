@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.store;
 
+import com.gomomento.valkey.operator.core.backup.Store.Encryption;
 import com.gomomento.valkey.operator.mover.task.StoreSpec;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,8 +35,10 @@ final class S3Store implements Store {
         return PutObjectRequest.builder()
                 .bucket(bucket())
                 .key(key(path))
-                .serverSideEncryption(spec.encryption().orElse(null))
-                .ssekmsKeyId(spec.kmsKeyId().orElse(null));
+                .serverSideEncryption(
+                        spec.place().encryption().map(Encryption::algorithm).orElse(null))
+                .ssekmsKeyId(
+                        spec.place().encryption().flatMap(Encryption::kmsKeyId).orElse(null));
     }
 
     /** Begins an upload in parts, and returns its id. */
@@ -45,17 +48,24 @@ final class S3Store implements Store {
                 path,
                 () -> client.createMultipartUpload(create -> create.bucket(bucket())
                                 .key(key(path))
-                                .serverSideEncryption(spec.encryption().orElse(null))
-                                .ssekmsKeyId(spec.kmsKeyId().orElse(null)))
+                                .serverSideEncryption(spec.place()
+                                        .encryption()
+                                        .map(Encryption::algorithm)
+                                        .orElse(null))
+                                .ssekmsKeyId(spec.place()
+                                        .encryption()
+                                        .flatMap(Encryption::kmsKeyId)
+                                        .orElse(null)))
                         .uploadId());
     }
 
     String bucket() {
-        return spec.bucket();
+        return spec.place().bucket();
     }
 
     String key(String path) {
-        return StoreLimits.below(spec.prefix().isEmpty() ? path : spec.prefix() + "/" + path);
+        return StoreLimits.below(
+                spec.place().prefix().isEmpty() ? path : spec.place().prefix() + "/" + path);
     }
 
     @Override

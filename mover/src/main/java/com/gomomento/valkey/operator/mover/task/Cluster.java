@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.task;
 
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -9,17 +10,11 @@ import java.util.stream.Stream;
 public record Cluster(
         String namespace,
         String name,
-        Mode mode,
+        ClusterMode mode,
         String username,
         Path passwordFile,
         Optional<Tls> tls,
         List<Shard> shards) {
-    /** How the servers run. */
-    public enum Mode {
-        CLUSTER,
-        STANDALONE
-    }
-
     /** The certificate and its key are there only if the servers ask for one. */
     public record Tls(String serverName, Path caFile, Optional<Path> certFile, Optional<Path> keyFile) {}
 
@@ -63,7 +58,7 @@ public record Cluster(
         return new Cluster(
                 cluster.text("namespace"),
                 cluster.text("name"),
-                cluster.choice("mode", Mode.class),
+                cluster.choice("mode", ClusterMode.class),
                 cluster.text("username"),
                 Path.of(cluster.text("passwordFile")),
                 cluster.optionalObject("tls")

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.task;
 
+import com.gomomento.valkey.operator.core.backup.Provenance;
 import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import java.nio.file.Path;
@@ -104,6 +105,18 @@ public final class Fields {
             }
         }
         return SlotSet.of(ranges);
+    }
+
+    /** Returns what {@link Provenance#fields} has written, unless it is absent. */
+    public Optional<Provenance> provenance() {
+        return optionalObject("provenance")
+                .map(fields -> new Provenance(
+                        fields.text("clusterUID"),
+                        fields.time("formedAt"),
+                        fields.texts("continues"),
+                        fields.optionalText("restoredFrom"),
+                        fields.optionalFlag("afterLoss").orElse(false),
+                        fields.optionalText("goesBackTo")));
     }
 
     /** Returns the constant that the text names, in whatever case. */

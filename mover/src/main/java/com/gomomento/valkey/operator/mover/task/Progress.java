@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.task;
 
+import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -18,38 +19,11 @@ public final class Progress {
 
     private static final int TICKS_WHILE_FOLLOWING = 5;
 
-    /** What a running task is doing. */
-    public enum Phase {
-        CHECKING("Checking"),
-        COPYING("Copying"),
-        FOLLOWING("Following"),
-        CUTTING_OVER("CuttingOver");
-
-        private final String word;
-
-        Phase(String word) {
-            this.word = word;
-        }
-    }
-
-    /** How a task has ended. */
-    public enum Outcome {
-        COMPLETED("Completed"),
-        FAILED("Failed"),
-        REFUSED("Refused");
-
-        private final String word;
-
-        Outcome(String word) {
-            this.word = word;
-        }
-    }
-
     private final Consumer<String> lines;
     private final List<Runnable> onStop = new CopyOnWriteArrayList<>();
     private final ObjectNode report =
-            Fields.JSON.createObjectNode().put("state", "Running").put("phase", Phase.CHECKING.word);
-    private Phase phase = Phase.CHECKING;
+            Fields.JSON.createObjectNode().put("state", "Running").put("phase", Stage.CHECKING.word());
+    private Stage phase = Stage.CHECKING;
     private long keys;
     private long bytes;
     private String written = "";
@@ -64,16 +38,16 @@ public final class Progress {
     }
 
     /** Enters a phase, and reports that at once. */
-    public synchronized void phase(Phase next) {
+    public synchronized void phase(Stage next) {
         phase = next;
-        report.put("phase", next.word);
+        report.put("phase", next.word());
         write();
     }
 
     /** Enters the phase Copying, in which the bytes of files are counted anew. No report of the phase before shows them falling. */
     public synchronized void beginCopying() {
         bytes = 0;
-        phase(Phase.COPYING);
+        phase(Stage.COPYING);
     }
 
     /** Sets the message for users. A completed task keeps it in the final report. An empty text removes it. */
@@ -152,14 +126,14 @@ public final class Progress {
     /** Reports. It is called once a second, and each line counts the calls, so that the operator sees that the mover lives. */
     public synchronized void tick() {
         report.put("seconds", seconds++);
-        if (phase != Phase.FOLLOWING || ++quietTicks >= TICKS_WHILE_FOLLOWING) {
+        if (phase != Stage.FOLLOWING || ++quietTicks >= TICKS_WHILE_FOLLOWING) {
             write();
         }
     }
 
-    /** Writes the final report, and returns it. Nothing is written after it. */
-    public synchronized String finish(Outcome outcome) {
-        report.put("state", outcome.word);
+    /** Writes the final report, and returns it. The outcome is Completed, Failed or Refused. Nothing is written after it. */
+    public synchronized String finish(Stage outcome) {
+        report.put("state", outcome.word());
         if (clean) {
             report.put("clean", true);
         }

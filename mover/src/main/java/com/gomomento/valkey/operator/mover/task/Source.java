@@ -1,57 +1,51 @@
 package com.gomomento.valkey.operator.mover.task;
 
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The server to import from. The components that end in {@code Secret} are names of Secrets, used only in messages.
+ * The server to import from, and where the keys of its Secrets are mounted. The names of the Secrets are used only in messages.
  *
- * @param method absent means to follow, and to scan if the source forbids replication
  * @param cutOverFile holds {@code true} once the user asks for the cut-over
  */
 public record Source(
-        String address,
-        Optional<Tls> tls,
-        Optional<String> credentialsSecret,
+        Bootstrap.Source spec,
         Optional<Path> credentialsDir,
-        String passwordKey,
-        Optional<Method> method,
-        int pauseSeconds,
+        Optional<Path> caFile,
+        Optional<Path> certFile,
+        Optional<Path> keyFile,
         Optional<Path> cutOverFile) {
-    private static final int DEFAULT_PAUSE_SECONDS = 3600;
 
-    /** How keys are read from the source. */
-    public enum Method {
-        FOLLOW,
-        SCAN
+    /** True if the user has asked to scan. Without any method, the mover follows, and scans if the source forbids replication. */
+    public boolean mustScan() {
+        return spec.method().filter("Scan"::equalsIgnoreCase).isPresent();
     }
 
-    /** How to encrypt the connections to the source. */
-    public record Tls(
-            Optional<String> serverName,
-            Optional<String> caSecret,
-            Optional<Path> caFile,
-            Optional<String> certificateSecret,
-            Optional<Path> certFile,
-            Optional<Path> keyFile) {}
-
     static Source of(Fields source) {
+        Optional<String> method = source.optionalText("method");
+        if (method.isPresent() && !method.get().matches("(?i)Follow|Scan")) {
+            throw source.wrong("method");
+        }
+        Optional<Fields> tls = source.optionalObject("tls");
         return new Source(
-                source.text("address"),
-                source.optionalObject("tls")
-                        .map(tls -> new Tls(
-                                tls.optionalText("serverName"),
-                                tls.optionalText("caSecret"),
-                                tls.optionalPath("caFile"),
-                                tls.optionalText("certificateSecret"),
-                                tls.optionalPath("certFile"),
-                                tls.optionalPath("keyFile"))),
-                source.optionalText("credentialsSecret"),
+                new Bootstrap.Source(
+                        source.text("address"),
+                        tls.isPresent(),
+                        tls.flatMap(fields -> fields.optionalText("serverName")),
+                        tls.flatMap(fields -> fields.optionalText("caSecret")),
+                        tls.flatMap(fields -> fields.optionalText("certificateSecret")),
+                        source.optionalText("credentialsSecret"),
+                        method,
+                        source.has("pauseSeconds")
+                                ? source.smallNumber("pauseSeconds")
+                                : Bootstrap.Source.DEFAULT_PAUSE_SECONDS,
+                        source.optionalText("passwordKey").orElse(SecretText.PASSWORD_KEY)),
                 source.optionalPath("credentialsDir"),
-                source.optionalText("passwordKey").orElse(Bootstrap.Source.PASSWORD_KEY),
-                source.optionalText("method").map(_ -> source.choice("method", Method.class)),
-                source.has("pauseSeconds") ? source.smallNumber("pauseSeconds") : DEFAULT_PAUSE_SECONDS,
+                tls.flatMap(fields -> fields.optionalPath("caFile")),
+                tls.flatMap(fields -> fields.optionalPath("certFile")),
+                tls.flatMap(fields -> fields.optionalPath("keyFile")),
                 source.optionalPath("cutOverFile"));
     }
 }

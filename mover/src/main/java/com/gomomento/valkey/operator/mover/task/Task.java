@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.task;
 
+import com.gomomento.valkey.operator.core.backup.MoverTask.Action;
 import com.gomomento.valkey.operator.core.backup.Provenance;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import java.io.IOException;
@@ -11,18 +12,6 @@ import java.util.Optional;
 
 /** What the operator tells the mover to do. Asking for a part that the task lacks is a {@link Refusal}. */
 public final class Task {
-    /** The kinds of task. */
-    public enum Action {
-        BACKUP,
-        DELETE,
-        RESTORE,
-        /** Finds out whether a restore would work, and writes nothing. */
-        CHECK,
-        /** Lists the backups in the store. */
-        LIST,
-        IMPORT
-    }
-
     /**
      * A backup in the store.
      *
@@ -79,7 +68,7 @@ public final class Task {
 
     /** Returns what a new backup's manifest says of its data. The task of an earlier release's operator has none. */
     public Optional<Provenance> provenance() {
-        return fields.optionalObject(ProvenanceFields.NAME).map(ProvenanceFields::read);
+        return fields.provenance();
     }
 
     /** True if a backup may be written whatever else the store holds. */

@@ -1,16 +1,15 @@
 package com.gomomento.valkey.operator.mover.volume;
 
-import com.gomomento.valkey.operator.valkey.protocol.NodeLine;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.NodeLine;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +51,8 @@ final class NodesFile {
     Optional<Reading.Nodes> nodes() {
         try {
             for (List<String> line : lines.values()) {
-                if (line.size() >= NodeLine.FIXED_FIELDS && List.of(line.get(FLAGS).split(",", -1)).contains("myself")) {
+                if (line.size() >= NodeLine.FIXED_FIELDS
+                        && List.of(line.get(FLAGS).split(",", -1)).contains("myself")) {
                     return Optional.of(nodes(NodeLine.parse(line)));
                 }
             }
@@ -72,7 +72,9 @@ final class NodesFile {
             }
         }
         return new Reading.Nodes(
-                new Position(new NodeId(myself.id()), role, primary.epoch(), primary.slots()), highest, myself.openSlots());
+                new Position(new NodeId(myself.id()), role, primary.epoch(), primary.slots()),
+                highest,
+                myself.openSlots());
     }
 
     /** Returns the text with which a server starts in place of the one that wrote this file. */

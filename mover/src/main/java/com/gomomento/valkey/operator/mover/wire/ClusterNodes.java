@@ -1,14 +1,9 @@
 package com.gomomento.valkey.operator.mover.wire;
 
-import com.gomomento.valkey.operator.valkey.protocol.NodeLine;
-import com.gomomento.valkey.operator.core.model.SlotRange;
-import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.NodeLine;
 import java.io.IOException;
 import java.net.ProtocolException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 
 /** One server's answer to {@code CLUSTER NODES}. Exactly one node is {@link #myself}. */
 public record ClusterNodes(List<NodeLine> nodes) {

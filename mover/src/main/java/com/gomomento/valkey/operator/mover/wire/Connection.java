@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.mover.wire;
 
-import com.gomomento.valkey.operator.valkey.protocol.RespWriter;
 import com.gomomento.valkey.operator.valkey.protocol.RespReader;
+import com.gomomento.valkey.operator.valkey.protocol.RespWriter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -1,11 +1,11 @@
 package com.gomomento.valkey.operator.mover.wire;
 
-import java.util.ArrayList;
-import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import java.io.IOException;
 import java.net.ProtocolException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** What a server answers. Asking a reply for a form that it doesn't have throws, and an error throws {@link ServerError}. */

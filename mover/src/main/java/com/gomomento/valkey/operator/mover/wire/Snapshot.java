@@ -1,8 +1,8 @@
 package com.gomomento.valkey.operator.mover.wire;
 
-import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ProtocolException;

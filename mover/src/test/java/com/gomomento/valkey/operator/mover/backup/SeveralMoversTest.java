@@ -3,10 +3,10 @@ package com.gomomento.valkey.operator.mover.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.store.Store;
-import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.task.Task;
@@ -165,6 +165,6 @@ class SeveralMoversTest {
         Manifest.Shard shard = new Manifest.Shard(
                 0, SlotSet.ALL, run.file(0), 1, "0".repeat(64), Instant.EPOCH, "9.1.0", 80, List.of(), List.of(), 0);
         return new Manifest(
-                "uid", "shop", "cache", Cluster.Mode.CLUSTER, Instant.EPOCH, List.of(shard), Optional.empty());
+                "uid", "shop", "cache", ClusterMode.CLUSTER, Instant.EPOCH, List.of(shard), Optional.empty());
     }
 }

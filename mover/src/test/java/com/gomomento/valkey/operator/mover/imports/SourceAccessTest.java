@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.mover.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.task.Source;
 import com.gomomento.valkey.operator.mover.wire.Endpoint;
@@ -22,16 +23,11 @@ class SourceAccessTest {
     Path secret;
 
     private static Endpoint seed(String address, Optional<Path> credentials) {
-        return new SourceAccess(new Source(
-                        address,
-                        Optional.empty(),
-                        Optional.of("old"),
-                        credentials,
-                        "password",
-                        Optional.empty(),
-                        60,
-                        Optional.empty()))
-                .seed();
+        Optional<String> none = Optional.empty();
+        Optional<Path> nowhere = Optional.empty();
+        Bootstrap.Source spec =
+                new Bootstrap.Source(address, false, none, none, none, Optional.of("old"), none, 60, "password");
+        return new SourceAccess(new Source(spec, credentials, nowhere, nowhere, nowhere, nowhere)).seed();
     }
 
     @ParameterizedTest

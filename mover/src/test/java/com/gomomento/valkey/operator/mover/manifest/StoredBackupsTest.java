@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Provenance;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.store.Store;
-import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.StoreSpec;
 import com.gomomento.valkey.operator.mover.task.Task;
 import java.io.IOException;
@@ -96,6 +96,6 @@ class StoredBackupsTest {
                 new Manifest.Shard(0, SlotSet.ALL, "file", 1, "0".repeat(64), at, "9.1.0", 80, List.of(), List.of(), 1);
         Files.write(
                 Files.createDirectory(folder.resolve(name)).resolve(Manifest.FILE),
-                new Manifest("id", "shop", cluster, Cluster.Mode.CLUSTER, at, List.of(shard), provenance).toJson());
+                new Manifest("id", "shop", cluster, ClusterMode.CLUSTER, at, List.of(shard), provenance).toJson());
     }
 }

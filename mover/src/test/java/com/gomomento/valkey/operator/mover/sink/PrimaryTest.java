@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.mover.sink;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Refusal;
@@ -32,7 +33,7 @@ class PrimaryTest {
     private static Primary primary(String version) {
         Cluster.Node node = new Cluster.Node("pod", "10.0.0.1", 6379, "id", 0);
         return new Primary(
-                Cluster.Mode.CLUSTER,
+                ClusterMode.CLUSTER,
                 new Cluster.Shard(0, node, List.of(), node),
                 SlotSet.share(0, 1),
                 Primary.Version.of(version),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class ProgressTest {
 
     @Test
     void aReportComesWithANewPhaseAndWithEachTick() {
-        progress.phase(Progress.Phase.COPYING);
+        progress.phase(Stage.COPYING);
         progress.add(2, 30);
         assertThat(lines).hasSize(1);
         progress.tick();
@@ -23,7 +24,7 @@ class ProgressTest {
                 .hasSize(3)
                 .last()
                 .isEqualTo("{\"state\":\"Running\",\"phase\":\"Copying\",\"keys\":2,\"bytes\":30,\"seconds\":1}");
-        progress.phase(Progress.Phase.FOLLOWING);
+        progress.phase(Stage.FOLLOWING);
         for (int second = 0; second < 10; second++) {
             progress.add(1, 1);
             progress.tick();
@@ -35,7 +36,7 @@ class ProgressTest {
     @Test
     void nothingIsDeletedAfterAFinalReportHasSaidSo() {
         progress.clean(true);
-        assertThat(progress.finish(Progress.Outcome.FAILED)).contains("\"clean\":true");
+        assertThat(progress.finish(Stage.FAILED)).contains("\"clean\":true");
         assertThatThrownBy(progress::beginDeleting).isInstanceOf(Failure.class);
     }
 
@@ -43,8 +44,8 @@ class ProgressTest {
     @Test
     void theFinalReportIsShortAndTheLast() {
         progress.message("🔑\n".repeat(5000));
-        String report = progress.finish(Progress.Outcome.REFUSED);
-        progress.phase(Progress.Phase.COPYING);
+        String report = progress.finish(Stage.REFUSED);
+        progress.phase(Stage.COPYING);
         assertThat(lines).containsExactly(report);
         assertThat(report.getBytes(UTF_8)).hasSizeLessThan(3000);
         assertThat(Fields.parse(report.getBytes(UTF_8), "").text("message"))

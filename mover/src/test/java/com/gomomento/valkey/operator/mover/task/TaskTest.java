@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.mover.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class TaskTest {
     @Test
     void unknownFieldsAreIgnoredAndMissingOnesNamed() {
         Task task = Task.parse("{\"action\": \"delete\", \"later\": [1], \"store\": {\"s3\": {}}}");
-        assertThat(task.action()).isEqualTo(Task.Action.DELETE);
+        assertThat(task.action()).isEqualTo(MoverTask.Action.DELETE);
         assertThatThrownBy(task::store).isInstanceOf(Refusal.class).hasMessageContaining("field bucket");
     }
 }

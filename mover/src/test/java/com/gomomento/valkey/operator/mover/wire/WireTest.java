@@ -1,12 +1,12 @@
 package com.gomomento.valkey.operator.mover.wire;
 
-import com.gomomento.valkey.operator.valkey.protocol.RespWriter;
-import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
+import com.gomomento.valkey.operator.valkey.protocol.RespWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -74,7 +74,8 @@ class WireTest {
 
     @Test
     void readsEachKindOfReply() throws IOException {
-        List<Reply> items = Reply.read(reader("*7\r\n+OK\r\n+OKAY\r\n:-12\r\n$-1\r\n*-1\r\n$2\r\n\r\n\r\n-OOM full\r\n"))
+        List<Reply> items = Reply.read(
+                        reader("*7\r\n+OK\r\n+OKAY\r\n:-12\r\n$-1\r\n*-1\r\n$2\r\n\r\n\r\n-OOM full\r\n"))
                 .items();
 
         assertThat(items.subList(0, 5))

@@ -107,6 +107,15 @@ class BoundaryTest {
             .dependOnClassesThat()
             .resideInAnyPackage(BASE + "valkey", BASE + "kubernetes..", BASE + "app..", "io.fabric8..", "glide..");
 
+    /** The program that reads and prepares volumes runs with the jars of core and the mover alone. */
+    @ArchTest
+    static final ArchRule VOLUME_PROGRAM_KNOWS_NO_ADAPTER = noClasses()
+            .that()
+            .resideInAnyPackage(BASE + "mover.volume", BASE + "mover.rdb")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(BASE + "valkey..", BASE + "mover.wire");
+
     /** The mover loads these classes, and has no GLIDE. */
     @ArchTest
     static final ArchRule WHAT_THE_MOVER_SHARES_KNOWS_NO_GLIDE = noClasses()
@@ -209,8 +218,8 @@ class BoundaryTest {
             Set.of("WakeListener", "WatchHealth", "KubernetesUnavailableException"));
 
     @ArchTest
-    static final ArchRule VALKEY_ROOMS_USE_ONLY_EARLIER_ONES =
-            rooms("valkey", List.of("tls", "protocol", "wire", "read", "command", "access"), List.of("failover"), Set.of());
+    static final ArchRule VALKEY_ROOMS_USE_ONLY_EARLIER_ONES = rooms(
+            "valkey", List.of("tls", "protocol", "wire", "read", "command", "access"), List.of("failover"), Set.of());
 
     /**
      * Only a package and its rooms name these rooms. A room uses itself, the floors below it, and the {@code shared} types of the package.

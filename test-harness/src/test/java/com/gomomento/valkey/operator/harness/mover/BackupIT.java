@@ -5,6 +5,7 @@ import static com.gomomento.valkey.operator.harness.mover.MoverCluster.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.access.TlsFiles;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.harness.scenario.Authority;
 import com.gomomento.valkey.operator.harness.valkey.Eventually;
@@ -12,7 +13,6 @@ import com.gomomento.valkey.operator.harness.valkey.Release;
 import com.gomomento.valkey.operator.harness.valkey.ValkeyServer;
 import com.gomomento.valkey.operator.harness.valkey.ValkeyServers;
 import com.gomomento.valkey.operator.mover.manifest.Manifest;
-import com.gomomento.valkey.operator.mover.task.Cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -139,7 +139,7 @@ class BackupIT {
         assertEnded(Mover.run(scratch, task), "Completed");
 
         Manifest manifest = stored.assertWholeAndAlone();
-        assertThat(manifest.mode()).isEqualTo(Cluster.Mode.STANDALONE);
+        assertThat(manifest.mode()).isEqualTo(ClusterMode.STANDALONE);
         assertThat(manifest.shards().getFirst().memoryBytes()).isBetween(40_000_000L, 60_000_000L);
         Files.copy(
                 volume.resolve("nightly").resolve(manifest.shards().getFirst().file()),

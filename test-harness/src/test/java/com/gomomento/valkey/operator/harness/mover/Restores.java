@@ -2,6 +2,8 @@ package com.gomomento.valkey.operator.harness.mover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
+import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.harness.valkey.ValkeyServer;
 import com.gomomento.valkey.operator.mover.rdb.Crc64;
@@ -65,16 +67,16 @@ final class Restores {
     /** Runs a restore in this process, which saves a JVM's start, and returns its final report. */
     static JsonNode run(ObjectNode task) {
         Progress progress = new Progress(_ -> {});
-        Progress.Outcome outcome = Progress.Outcome.COMPLETED;
+        Stage outcome = Stage.COMPLETED;
         try {
             Task parsed = Task.parse(task.toString());
-            if (parsed.action() == Task.Action.CHECK) {
+            if (parsed.action() == MoverTask.Action.CHECK) {
                 new RestoreTask(parsed, progress).check();
             } else {
                 new RestoreTask(parsed, progress).run();
             }
         } catch (Failure | Refusal e) {
-            outcome = e instanceof Refusal ? Progress.Outcome.REFUSED : Progress.Outcome.FAILED;
+            outcome = e instanceof Refusal ? Stage.REFUSED : Stage.FAILED;
             assertThat(e.getMessage()).doesNotEndWith(".").doesNotContain(MoverCluster.PASSWORD);
             progress.message(String.valueOf(e.getMessage()));
         }

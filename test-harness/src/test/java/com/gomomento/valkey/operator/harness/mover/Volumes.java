@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.harness.mover;
 
-import com.gomomento.valkey.operator.valkey.protocol.NodeLine;
 import static com.gomomento.valkey.operator.harness.mover.MoverCluster.info;
 import static com.gomomento.valkey.operator.harness.mover.MoverCluster.ok;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.NodeLine;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.volume.Position;
@@ -194,8 +194,9 @@ final class Volumes implements AutoCloseable {
     /** Returns the slots that a server believes a node to own. */
     static SlotSet slotsOf(NodeId node, ValkeyServer server) {
         try {
-            return ClusterNodes.parse(server.call("CLUSTER", "NODES"))
-                    .nodes().stream().filter(line -> line.id().equals(node.value())).findFirst()
+            return ClusterNodes.parse(server.call("CLUSTER", "NODES")).nodes().stream()
+                    .filter(line -> line.id().equals(node.value()))
+                    .findFirst()
                     .map(NodeLine::slots)
                     .orElse(SlotSet.EMPTY);
         } catch (IOException e) {

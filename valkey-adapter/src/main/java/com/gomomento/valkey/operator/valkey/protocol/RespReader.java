@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.valkey.protocol;
 
-import java.nio.charset.Charset;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -8,6 +7,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ProtocolException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,5 @@
 /**
- * The grammar of what servers read and write, for the operator and the mover alike. It opens no connection, and must work without GLIDE. This
+ * Reads and writes RESP, for the operator and the mover alike. It opens no connection, and must work without GLIDE. This
  * package is no API.
  */
 package com.gomomento.valkey.operator.valkey.protocol;

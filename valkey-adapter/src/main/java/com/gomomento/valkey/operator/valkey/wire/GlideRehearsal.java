@@ -1,12 +1,10 @@
 package com.gomomento.valkey.operator.valkey.wire;
 
-import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
-import java.io.BufferedInputStream;
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;

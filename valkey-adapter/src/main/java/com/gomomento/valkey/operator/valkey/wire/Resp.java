@@ -1,16 +1,14 @@
 package com.gomomento.valkey.operator.valkey.wire;
 
-import java.net.ProtocolException;
-import java.io.EOFException;
-import com.gomomento.valkey.operator.valkey.protocol.RespWriter;
 import com.gomomento.valkey.operator.valkey.protocol.RespReader;
+import com.gomomento.valkey.operator.valkey.protocol.RespWriter;
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
+import java.net.ProtocolException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** Writes commands and reads replies as text. {@link MeteredReplies} limits what a server may send. */
 public final class Resp {

@@ -1,13 +1,11 @@
 package com.gomomento.valkey.operator.valkey.wire;
 
-import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
-import java.io.BufferedInputStream;
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.SocketTimeoutException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package com.gomomento.valkey.operator.valkey.wire;
 
-import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.gomomento.valkey.operator.valkey.protocol.RespReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RespTest {
     private static Reply read(String text) throws IOException {
         return Resp.read(
-                new RespReader(new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1))), StandardCharsets.ISO_8859_1);
+                new RespReader(new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1))),
+                StandardCharsets.ISO_8859_1);
     }
 
     @Test

@@ -50,7 +50,7 @@ record SimPasswordPort(ApiServer api, ApiClient client, Mirror mirror, OwnedWrit
     }
 
     private static Content content(String password) {
-        return new Content.Passwords(new Catalog.Secret(new TreeMap<>(Map.of(Password.KEY, password))));
+        return new Content.Passwords(new Catalog.Secret(new TreeMap<>(Map.of(SecretText.PASSWORD_KEY, password))));
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Schedule;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Reach;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.kubernetes.DataSpec;
 import com.gomomento.valkey.operator.sim.store.Bucket;
@@ -114,7 +115,7 @@ final class BackupScenarios {
                         Optional.empty(),
                         Optional.empty(),
                         3_600,
-                        Bootstrap.Source.PASSWORD_KEY),
+                        SecretText.PASSWORD_KEY),
                 cutOver));
     }
 

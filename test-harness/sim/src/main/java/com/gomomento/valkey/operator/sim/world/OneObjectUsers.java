@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.PodIds;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.check.Secrecy;
@@ -195,7 +196,7 @@ final class OneObjectUsers {
                 writePassword(name, dice);
                 Optional<UserDeclaration.SecretKey> other = password.secretRef().isPresent()
                         ? Optional.empty()
-                        : Optional.of(new UserDeclaration.SecretKey(name, Password.KEY));
+                        : Optional.of(new UserDeclaration.SecretKey(name, SecretText.PASSWORD_KEY));
                 edit(
                         cluster,
                         "names another password for",
@@ -215,7 +216,7 @@ final class OneObjectUsers {
     private void writePassword(String secret, Dice dice) {
         ObjectKey key = ObjectKey.catalog(Kind.SECRET, secret);
         Content content = new Content.Passwords(
-                new Catalog.Secret(new TreeMap<>(Map.of(Password.KEY, Secrecy.MARK + dice.next()))));
+                new Catalog.Secret(new TreeMap<>(Map.of(SecretText.PASSWORD_KEY, Secrecy.MARK + dice.next()))));
         world.trace().tell("user", "writes a password to " + key);
         world.api()
                 .get(key)

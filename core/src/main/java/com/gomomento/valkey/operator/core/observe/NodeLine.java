@@ -1,17 +1,17 @@
-package com.gomomento.valkey.operator.valkey.protocol;
+package com.gomomento.valkey.operator.core.observe;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Optional;
-import java.util.List;
-import java.util.ArrayList;
-import com.gomomento.valkey.operator.core.observe.OpenSlot;
-import com.gomomento.valkey.operator.core.model.SlotSet;
-import com.gomomento.valkey.operator.core.model.SlotRange;
-import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.SlotRange;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
- * One line of {@code CLUSTER NODES} or of {@code nodes.conf}.
+ * One line of {@code CLUSTER NODES} or of {@code nodes.conf}. It is in core, because the program that reads volumes has no adapter.
  *
  * <p>A line is {@code id address flags primary ping-sent pong-received epoch link slots...}. The address is
  * {@code ip:port@busport[,hostname[,aux=value...]]}; the ip is missing if it is unknown. Slots are {@code 5},
@@ -90,7 +90,8 @@ public record NodeLine(
 
     /** Returns the numbers of the {@link #openSlots}. */
     public SlotSet open() {
-        return SlotSet.union(openSlots.stream().map(slot -> SlotSet.of(slot.slot())).toList());
+        return SlotSet.union(
+                openSlots.stream().map(slot -> SlotSet.of(slot.slot())).toList());
     }
 
     private static Optional<String> word(String text) {

@@ -59,7 +59,7 @@ public final class StandbyPlanner {
         SortedMap<String, Instant> pending = new TreeMap<>(ledger.pending());
         if (observation.reports().keySet().stream()
                 .map(ValkeyAction.Failover::key)
-                .anyMatch(pending::containsKey)) {
+                .anyMatch(key -> pending.containsKey(key))) {
             pending.put(FINISHING, now.plus(FINISHED));
         }
         Ledger known = ledger.withPending(pending);

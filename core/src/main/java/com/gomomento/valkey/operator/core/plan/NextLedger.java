@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.backup.RestoreRequestRule;
 import com.gomomento.valkey.operator.core.plan.config.ClientBuffersRule;
 import com.gomomento.valkey.operator.core.plan.config.UnprovenSpec;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.OrphanedSlots;
 import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
@@ -171,8 +172,8 @@ final class NextLedger {
         SortedMap<NodeName, NodeReport.MemoryUse> memory =
                 new TreeMap<>(situation.ledger().memory());
         memory.keySet().retainAll(situation.members().keySet());
-        for (Member member : situation.live()) {
-            memory.put(member.name(), member.answer().orElseThrow().memory());
+        for (LiveMember member : situation.live()) {
+            memory.put(member.name(), member.report().memory());
         }
         return memory;
     }

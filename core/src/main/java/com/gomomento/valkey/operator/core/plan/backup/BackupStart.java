@@ -4,6 +4,7 @@ import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waits
 
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
@@ -53,7 +54,7 @@ final class BackupStart {
                         new WaitsUntil("the new pod of shard " + source.shard().index() + " is in sync"));
     }
 
-    private static Optional<WaitsUntil> lackOfMemory(Member source, Backup backup, Situation situation) {
+    private static Optional<WaitsUntil> lackOfMemory(LiveMember source, Backup backup, Situation situation) {
         boolean mayGrow = backup.createdAt().plus(WAIT_FOR_MEMORY).isAfter(situation.now());
         long needed =
                 mayGrow ? FullSyncMemory.neededForBackup(source, situation) : FullSyncMemory.needed(source, situation);

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.plan.ClientLimits;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
@@ -31,7 +32,7 @@ record FillAttempts(FillSource.Known source, Optional<MoverShards> shards, Situa
         return Fingerprint.of(
                         source.job().toString(),
                         shards.primaries().stream()
-                                .map(owner -> owner.liveId() + " " + owner.slots())
+                                .map(owner -> owner.id() + " " + owner.slots())
                                 .toList()
                                 .toString())
                 .hex();
@@ -130,7 +131,7 @@ record FillAttempts(FillSource.Known source, Optional<MoverShards> shards, Situa
         return Fingerprint.of(
                         inputs(source, now),
                         now.primaries().stream()
-                                .map(owner -> owner.answer().orElseThrow())
+                                .map(LiveMember::report)
                                 .map(answer -> answer.memory().maxBytes() + " " + lasting(answer.directives()))
                                 .toList()
                                 .toString(),

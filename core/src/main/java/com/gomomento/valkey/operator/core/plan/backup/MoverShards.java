@@ -3,7 +3,7 @@ package com.gomomento.valkey.operator.core.plan.backup;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.SlotSet;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.situation.BackupSources;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
@@ -27,24 +27,24 @@ record MoverShards(List<Shard> shards) {
         MoverShards found = new MoverShards(owning);
         boolean steady = found.primaries().stream()
                 .allMatch(
-                        owner -> owner.serves() && !situation.cluster().moving().contains(owner.liveId()));
+                        owner -> owner.serves() && !situation.cluster().moving().contains(owner.id()));
         boolean whole =
                 SlotSet.union(owning.stream().map(Shard::slots).toList()).containsAll(slots);
         return steady && whole ? Optional.of(found) : Optional.empty();
     }
 
-    List<Member> primaries() {
+    List<LiveMember> primaries() {
         return shards.stream().map(shard -> shard.owner().orElseThrow()).toList();
     }
 
-    List<Member> sources() {
+    List<LiveMember> sources() {
         return shards.stream()
                 .map(shard -> BackupSources.source(shard).orElseThrow())
                 .toList();
     }
 
     /** Returns a member that lacks the mover's user. */
-    Optional<Member> withoutUser(Situation situation) {
+    Optional<LiveMember> withoutUser(Situation situation) {
         return Stream.concat(
                         primaries().stream(), shards.stream().flatMap(shard -> BackupSources.replicas(shard).stream()))
                 .filter(member -> !Filling.hasUsers(member, situation))
@@ -71,11 +71,11 @@ record MoverShards(List<Shard> shards) {
                 Optional.of(situation.spec().server().resources()));
     }
 
-    private static MoverTask.Node node(Member member) {
+    private static MoverTask.Node node(LiveMember member) {
         return new MoverTask.Node(
                 member.name(),
                 member.asPeer().ip(),
-                member.liveId(),
+                member.id(),
                 FullSyncMemory.limit(member).orElse(0));
     }
 }

@@ -100,8 +100,8 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
                         job.toString(),
                         shards.primaries().stream()
                                 .map(owner -> owner.slots() + " "
-                                        + owner.answer().orElseThrow().version() + " "
-                                        + owner.answer().orElseThrow().memory().maxBytes())
+                                        + owner.report().version() + " "
+                                        + owner.report().memory().maxBytes())
                                 .toList()
                                 .toString())
                 .hex();

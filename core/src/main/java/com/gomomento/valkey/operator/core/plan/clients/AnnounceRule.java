@@ -3,8 +3,8 @@ package com.gomomento.valkey.operator.core.plan.clients;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
-import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -41,9 +41,9 @@ public final class AnnounceRule implements Rule.Repair {
             situation.live().forEach(member -> withdraw(member, situation, draft));
             return;
         }
-        Function<Member, Map<String, String>> wanted =
+        Function<LiveMember, Map<String, String>> wanted =
                 service.get().announced().isEmpty() ? inside(situation) : outside(service.get(), situation);
-        for (Member member : situation.live()) {
+        for (LiveMember member : situation.live()) {
             set(member, changes(member, wanted.apply(member)), draft);
         }
         if (service.get().announced().isEmpty() && !isWithdrawn(situation) && !situation.isStuck()) {
@@ -51,22 +51,22 @@ public final class AnnounceRule implements Rule.Repair {
         }
     }
 
-    private static void set(Member member, SortedMap<String, String> changes, Draft draft) {
+    private static void set(LiveMember member, SortedMap<String, String> changes, Draft draft) {
         if (!changes.isEmpty()) {
             draft.progress(Draft.Rank.ASIDE, "changing the address that pod " + member.name() + " tells clients");
-            draft.act(new ValkeyAction.SetDirectives(member.name(), member.liveId(), changes));
+            draft.act(new ValkeyAction.SetDirectives(member.name(), member.id(), changes));
         }
     }
 
-    private static boolean hasOutsideName(Member member) {
+    private static boolean hasOutsideName(LiveMember member) {
         return member.self()
-                .flatMap(MemberBelief::hostname)
+                .hostname()
                 .filter(name -> name.startsWith(member.name() + ".") && !name.contains(".svc"))
                 .isPresent();
     }
 
     /** Undoes a late command of another operator. Without the Service, a server is asked only for the type of its endpoint. */
-    private static void withdraw(Member member, Situation situation, Draft draft) {
+    private static void withdraw(LiveMember member, Situation situation, Draft draft) {
         if (hasOutsideName(member)) {
             set(member, new TreeMap<>(insideAddress(member, situation)), draft);
         } else if (Announcement.BY_NAME.equals(told(member).get(Announcement.TYPE))
@@ -85,15 +85,16 @@ public final class AnnounceRule implements Rule.Repair {
 
     /** True if every server sends clients to where it would without an external Service. */
     static boolean isWithdrawn(Situation situation) {
-        Function<Member, Map<String, String>> inside = inside(situation);
+        Function<LiveMember, Map<String, String>> inside = inside(situation);
         return !isOutsideNameKnown(situation)
                 && situation.members().values().stream()
-                        .allMatch(member -> member.live()
-                                ? changes(member, inside.apply(member)).isEmpty()
+                        .allMatch(member -> member instanceof LiveMember live
+                                ? changes(live, inside.apply(live)).isEmpty()
                                 : !member.silent());
     }
 
-    private static Function<Member, Map<String, String>> outside(ClientObject.Service service, Situation situation) {
+    private static Function<LiveMember, Map<String, String>> outside(
+            ClientObject.Service service, Situation situation) {
         Map<NodeName, Integer> ports = new PodPorts(situation).inForce(service);
         boolean allUseNames = allUseNames(situation);
         return member -> {
@@ -126,7 +127,7 @@ public final class AnnounceRule implements Rule.Repair {
                                 Announcement.BY_NAME.equals(told(member).get(Announcement.TYPE)));
     }
 
-    private static Function<Member, Map<String, String>> inside(Situation situation) {
+    private static Function<LiveMember, Map<String, String>> inside(Situation situation) {
         boolean byName = situation.spec().tls().isPresent();
         boolean keepsType = byName || isOutsideNameKnown(situation);
         return member -> {
@@ -151,12 +152,12 @@ public final class AnnounceRule implements Rule.Repair {
         return situation.spec().tls().isPresent() ? Announcement.TLS_PORT : Announcement.PORT;
     }
 
-    private static SortedMap<String, String> told(Member member) {
-        return member.answer().orElseThrow().directives();
+    private static SortedMap<String, String> told(LiveMember member) {
+        return member.report().directives();
     }
 
     /** Returns the wanted directives that differ. A directive that the server does not report is left out, because the server lacks it. */
-    private static SortedMap<String, String> changes(Member member, Map<String, String> wanted) {
+    private static SortedMap<String, String> changes(LiveMember member, Map<String, String> wanted) {
         SortedMap<String, String> changes = new TreeMap<>(wanted);
         changes.entrySet()
                 .removeIf(change ->

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -68,14 +69,14 @@ public final class ExternalServiceRule implements Rule.Repair {
 
     private static boolean takesNewClients(Member member, Situation situation) {
         boolean listed = ClientObjectWrites.isListed(member, NAME, situation);
-        return member.live()
-                ? (member.ownsSlots() || member.follows().isPresent()) && (listed || knowsNames(member))
+        return member instanceof LiveMember live
+                ? (live.ownsSlots() || live.follows().isPresent()) && (listed || knowsNames(live))
                 : member.silent() && member.vouchedFor() && listed;
     }
 
     /** True if a server has learned the hostnames of all primaries by gossip. Until then, its redirects would have no host. */
-    private static boolean knowsNames(Member member) {
-        return member.answer().orElseThrow().view().all().stream()
+    private static boolean knowsNames(LiveMember member) {
+        return member.report().view().all().stream()
                 .allMatch(line -> line.slots().isEmpty() || line.hostname().isPresent());
     }
 

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.Term;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -48,9 +49,9 @@ public final class PrimaryRouteRule implements Rule.Repair {
                                 .ifPresent(slice -> takeOutEnded(slice, situation, draft)));
     }
 
-    private static void leadTo(Member primary, Situation situation, Draft draft) {
+    private static void leadTo(LiveMember primary, Situation situation, Draft draft) {
         if (primary.serves()) {
-            Term term = new Term(primary.self().orElseThrow().epoch().value(), primary.liveId());
+            Term term = new Term(primary.self().epoch().value(), primary.id());
             ClientObject slice = ClientObject.EndpointSlice.ofPrimary(
                     primary.name(), primary.asPeer().ip(), term);
             ClientObjectWrites.ensure(ServiceName.PRIMARY, slice, situation, draft);
@@ -59,7 +60,7 @@ public final class PrimaryRouteRule implements Rule.Repair {
         Optional<WaitsUntil> obstacle = obstacleToLeadAgain(primary, situation);
         draft.because(Reason.Kind.UNSERVED, "pod " + primary.name() + " becomes the primary again", obstacle);
         if (obstacle.isEmpty()) {
-            draft.act(new ValkeyAction.BumpEpoch(primary.name(), primary.liveId()));
+            draft.act(new ValkeyAction.BumpEpoch(primary.name(), primary.id()));
         }
     }
 

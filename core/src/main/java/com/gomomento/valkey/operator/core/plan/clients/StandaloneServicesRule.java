@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.ServiceOptions;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -90,7 +91,7 @@ public final class StandaloneServicesRule implements Rule.Repair {
     }
 
     private static boolean isReadable(Member member, Situation situation) {
-        Optional<Member> primary = situation.shardOf(member).owner();
+        Optional<LiveMember> primary = situation.shardOf(member).owner();
         boolean listed = ClientObjectWrites.isListed(member, ServiceName.REPLICAS, situation);
         if (!member.live()) {
             return listed

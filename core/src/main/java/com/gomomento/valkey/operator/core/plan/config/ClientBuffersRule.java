@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ClientLimits;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.Memory;
@@ -57,13 +58,12 @@ public final class ClientBuffersRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        for (Member member : situation.live()) {
+        for (LiveMember member : situation.live()) {
             ShardMemory.limits(member, situation)
                     .filter(limits -> limits.maxmemory() != Long.MAX_VALUE && !member.outlivesPod())
                     .map(limits -> change(member, limits, situation))
                     .filter(change -> !change.isEmpty())
-                    .ifPresent(change ->
-                            draft.act(new ValkeyAction.SetDirectives(member.name(), member.liveId(), change)));
+                    .ifPresent(change -> draft.act(new ValkeyAction.SetDirectives(member.name(), member.id(), change)));
         }
         closed(situation).entrySet().stream()
                 .filter(server -> situation.isRecent(server.getValue().noticedAt(), TOLD_FOR))
@@ -75,10 +75,10 @@ public final class ClientBuffersRule implements Rule.Repair {
                                         + " let that client read its replies, or send and ask for less at once, or raise resources.memory"));
     }
 
-    private static SortedMap<String, String> change(Member member, PodLimits limits, Situation situation) {
-        SortedMap<String, String> told = member.answer().orElseThrow().directives();
+    private static SortedMap<String, String> change(LiveMember member, PodLimits limits, Situation situation) {
+        SortedMap<String, String> told = member.report().directives();
         long maxmemory = limits.maxmemory();
-        long all = allBuffers(member.answer().orElseThrow(), limits);
+        long all = allBuffers(member.report(), limits);
         // No client reaches a shard that is being filled, and its data may have longer strings.
         boolean filled = Filling.of(situation)
                 .filter(fill -> fill.closes(member.shard()))
@@ -141,9 +141,8 @@ public final class ClientBuffersRule implements Rule.Repair {
     public static Map<NodeName, Closed> closed(Situation situation) {
         Map<NodeName, Closed> next = new TreeMap<>(situation.recall(CLOSED));
         next.keySet().retainAll(situation.members().keySet());
-        for (Member member : situation.live()) {
-            long count =
-                    member.answer().orElseThrow().load().details().clients().closedForBuffers();
+        for (LiveMember member : situation.live()) {
+            long count = member.report().load().details().clients().closedForBuffers();
             if (count
                     != next.getOrDefault(member.name(), new Closed(0, Instant.EPOCH))
                             .count()) {

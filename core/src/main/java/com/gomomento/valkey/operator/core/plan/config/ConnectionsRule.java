@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.plan.ClientLimits;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -44,7 +45,7 @@ public final class ConnectionsRule implements Rule.Repair {
         boolean working = !draft.reasons().isEmpty()
                 || situation.cluster().kubernetes().backups().backups().stream().anyMatch(Backup::isUnfinished);
         List<String> sentences = new ArrayList<>();
-        for (Member member : situation.live()) {
+        for (LiveMember member : situation.live()) {
             usual(member, situation).ifPresent(usual -> {
                 if (connections(member) >= usual) {
                     sentences.add(
@@ -57,13 +58,13 @@ public final class ConnectionsRule implements Rule.Repair {
         sentences.stream().findFirst().ifPresent(draft::advise);
     }
 
-    private static long connections(Member member) {
-        return member.answer().orElseThrow().load().details().clients().connections();
+    private static long connections(LiveMember member) {
+        return member.report().load().details().clients().connections();
     }
 
     /** Returns a server's {@code maxclients} while it needs no room; empty if that is unknown, or is changing just now. */
-    private static Optional<Long> usual(Member member, Situation situation) {
-        if (!member.answer().orElseThrow().directives().containsKey(ClientLimits.CONNECTIONS) || member.outlivesPod()) {
+    private static Optional<Long> usual(LiveMember member, Situation situation) {
+        if (!member.report().directives().containsKey(ClientLimits.CONNECTIONS) || member.outlivesPod()) {
             return Optional.empty();
         }
         if (situation.isSetByUser(ClientLimits.CONNECTIONS, member)) {
@@ -86,8 +87,8 @@ public final class ConnectionsRule implements Rule.Repair {
                 .map(Spelling::forCommand);
     }
 
-    private static void keep(Member member, long usual, boolean needsRoom, Situation situation, Draft draft) {
-        SortedMap<String, String> told = member.answer().orElseThrow().directives();
+    private static void keep(LiveMember member, long usual, boolean needsRoom, Situation situation, Draft draft) {
+        SortedMap<String, String> told = member.report().directives();
         String present = told.getOrDefault(ClientLimits.CONNECTIONS, "");
         long most = ClientLimits.mostConnections(usual);
         long wanted = usual;
@@ -108,7 +109,7 @@ public final class ConnectionsRule implements Rule.Repair {
         }
         change.entrySet().removeIf(entry -> entry.getValue().equals(told.get(entry.getKey())));
         if (!change.isEmpty()) {
-            draft.act(new ValkeyAction.SetDirectives(member.name(), member.liveId(), change));
+            draft.act(new ValkeyAction.SetDirectives(member.name(), member.id(), change));
         }
     }
 }

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
@@ -91,9 +92,9 @@ public final class DirectivesRule implements Rule.Change {
                 tellRefusal(member, no.get(), config, draft);
             } else if (endangersMigration(member, change)) {
                 draft.waitUntil("the slots of " + member.name() + " have moved");
-            } else if (member.live() && (spoken || !asked || !config.canNote(member))) {
+            } else if (member instanceof LiveMember live && (spoken || !asked || !config.canNote(member))) {
                 asked |= config.canNote(member);
-                set(member, change, config, draft);
+                set(live, change, config, draft);
             }
         }
     }
@@ -202,7 +203,8 @@ public final class DirectivesRule implements Rule.Change {
         }
     }
 
-    private static void set(Member member, SortedMap<String, String> change, RunningDirectives config, Draft draft) {
+    private static void set(
+            LiveMember member, SortedMap<String, String> change, RunningDirectives config, Draft draft) {
         Directives written = config.written(member).orElseThrow();
         Optional<DirectivesAnswer> taken = config.taken(member, change);
         if (taken.isPresent()) {
@@ -211,7 +213,7 @@ public final class DirectivesRule implements Rule.Change {
             String toldText = Directives.of(told).text();
             mark(member, Map.of(Markers.DIRECTIVES, config.wishText(), Markers.DIRECTIVES_TOLD, toldText), draft);
         } else if (written.doubtful().containsAll(change.keySet())) {
-            draft.act(new ValkeyAction.SetDirectives(member.name(), member.liveId(), change));
+            draft.act(new ValkeyAction.SetDirectives(member.name(), member.id(), change));
         } else {
             mark(member, Markers.DIRECTIVES, written.doubting(change.keySet()).text(), draft);
         }

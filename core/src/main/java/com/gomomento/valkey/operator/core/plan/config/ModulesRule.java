@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -46,7 +47,7 @@ public final class ModulesRule implements Rule.Repair {
                 .findFirst()
                 .ifPresent(member -> tellUnloaded(member, draft));
         for (Shard shard : situation.shards().values()) {
-            for (Member member : shard.live()) {
+            for (LiveMember member : shard.live()) {
                 setStrictness(member, shard, situation, draft);
                 shard.owner().ifPresent(owner -> tellLack(member, owner, situation, draft));
             }
@@ -107,8 +108,8 @@ public final class ModulesRule implements Rule.Repair {
         }
     }
 
-    private static void setStrictness(Member member, Shard shard, Situation situation, Draft draft) {
-        String told = member.answer().orElseThrow().directives().get(ServerConfig.ON_FAILED_COMMAND);
+    private static void setStrictness(LiveMember member, Shard shard, Situation situation, Draft draft) {
+        String told = member.report().directives().get(ServerConfig.ON_FAILED_COMMAND);
         PodView pod = member.pod().orElseThrow();
         if (told == null || situation.usersDirectives(pod).contains(ServerConfig.ON_FAILED_COMMAND)) {
             return;
@@ -119,7 +120,7 @@ public final class ModulesRule implements Rule.Repair {
         if (lacks ? !ModuleFit.isStrict(member) : allAlike && told.equals(ModuleFit.STRICT)) {
             draft.act(new ValkeyAction.SetDirectives(
                     member.name(),
-                    member.liveId(),
+                    member.id(),
                     new TreeMap<>(Map.of(ServerConfig.ON_FAILED_COMMAND, lacks ? ModuleFit.STRICT : LENIENT))));
         }
     }

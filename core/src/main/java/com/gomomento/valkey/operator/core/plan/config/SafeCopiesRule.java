@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.PingPeriod;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
@@ -64,18 +65,17 @@ public final class SafeCopiesRule implements Rule.Repair {
         if (!situation.formed()) {
             return;
         }
-        for (Member member : situation.live()) {
+        for (LiveMember member : situation.live()) {
             member.pod()
                     .filter(pod -> !pod.terminating())
                     .map(pod -> change(member, pod, situation))
                     .filter(change -> !change.isEmpty())
-                    .ifPresent(change ->
-                            draft.act(new ValkeyAction.SetDirectives(member.name(), member.liveId(), change)));
+                    .ifPresent(change -> draft.act(new ValkeyAction.SetDirectives(member.name(), member.id(), change)));
         }
     }
 
-    private static SortedMap<String, String> change(Member member, PodView pod, Situation situation) {
-        SortedMap<String, String> told = member.answer().orElseThrow().directives();
+    private static SortedMap<String, String> change(LiveMember member, PodView pod, Situation situation) {
+        SortedMap<String, String> told = member.report().directives();
         SortedMap<String, String> wanted = new TreeMap<>(ServerConfig.COPY_DEFAULTS);
         wanted.put(WAIT, delay(member, told, situation));
         // The pods of earlier releases have started without it.
@@ -95,8 +95,8 @@ public final class SafeCopiesRule implements Rule.Repair {
      * Returns how much may wait for each replica. While the server has more memory for a copy, more may wait. Otherwise the replica would
      * be dropped before it has caught up, and copy everything again.
      */
-    private static Optional<String> buffer(Member member, SortedMap<String, String> told, Situation situation) {
-        long maxmemory = member.answer().orElseThrow().memory().maxBytes();
+    private static Optional<String> buffer(LiveMember member, SortedMap<String, String> told, Situation situation) {
+        long maxmemory = member.report().memory().maxBytes();
         OptionalLong limit = FullSyncMemory.limit(member);
         Optional<Resources> made = ShardMemory.limits(member, situation).map(PodLimits::resources);
         if (maxmemory == 0 || limit.isEmpty() || made.isEmpty()) {
@@ -112,11 +112,11 @@ public final class SafeCopiesRule implements Rule.Repair {
 
     /** Returns the size of the backlog. It counts as data, so a shard that may not evict keys gives it up before it would refuse writes. */
     private static Optional<Long> backlog(Member member, SortedMap<String, String> told, Situation situation) {
-        Optional<Member> owner = situation.shardOf(member).owner();
+        Optional<LiveMember> owner = situation.shardOf(member).owner();
         if (owner.isEmpty() || situation.isSetByUser(ServerConfig.BACKLOG, member)) {
             return Optional.empty();
         }
-        NodeReport.MemoryUse memory = owner.get().answer().orElseThrow().memory();
+        NodeReport.MemoryUse memory = owner.get().report().memory();
         boolean small = Long.toString(USUAL_BACKLOG).equals(told.get(ServerConfig.BACKLOG));
         long share = memory.maxBytes() / BACKLOGS_IN_MAXMEMORY;
         // The two thresholds are further apart than the backlog is large, so that its own size does not switch it.
@@ -135,7 +135,7 @@ public final class SafeCopiesRule implements Rule.Repair {
     }
 
     /** Returns {@code repl-diskless-sync-delay}. A delay for lack of memory is lifted only with memory to spare, or if a replica is waiting. */
-    private static String delay(Member member, SortedMap<String, String> told, Situation situation) {
+    private static String delay(LiveMember member, SortedMap<String, String> told, Situation situation) {
         // A deleted replica asks for its copy until its server has ended.
         if (!member.ownsSlots()
                 || situation.shardOf(member).members().stream().allMatch(mate -> mate.is(member) || mate.ended())) {

@@ -5,7 +5,7 @@ import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.plan.ClientLimits;
 import com.gomomento.valkey.operator.core.plan.RequiredReplica;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -34,7 +34,7 @@ public final class UninheritedDirectivesRule implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         Map<String, String> changed = new TreeMap<>();
-        for (Member member : situation.live()) {
+        for (LiveMember member : situation.live()) {
             // A server that starts from a volume has some directives of the operator's until it has joined.
             if (member.ownsSlots() && member.record().status().lifecycle() == Lifecycle.ACTIVE) {
                 changedOn(member, situation).forEach(changed::putIfAbsent);
@@ -53,15 +53,14 @@ public final class UninheritedDirectivesRule implements Rule.Repair {
         }
     }
 
-    private static Map<String, String> changedOn(Member primary, Situation situation) {
-        Map<String, String> changed =
-                new TreeMap<>(primary.answer().orElseThrow().directives());
+    private static Map<String, String> changedOn(LiveMember primary, Situation situation) {
+        Map<String, String> changed = new TreeMap<>(primary.report().directives());
         changed.entrySet()
                 .removeIf(directive -> ServerConfig.defaults()
                         .getOrDefault(directive.getKey(), directive.getValue())
                         .equals(directive.getValue()));
         changed.remove(ClientLimits.IDLE, ClientLimits.IDLE_WHILE_FULL);
-        if (primary.hasVolume() && RequiredReplica.isOn(primary.answer().orElseThrow())) {
+        if (primary.hasVolume() && RequiredReplica.isOn(primary.report())) {
             changed.remove(RequiredReplica.DIRECTIVE);
         }
         if (!changed.isEmpty() && primary.pod().isPresent()) {

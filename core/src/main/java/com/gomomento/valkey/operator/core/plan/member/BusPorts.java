@@ -26,7 +26,7 @@ public final class BusPorts {
      * @param by those peers; not empty
      * @param known whether any peer has met it
      */
-    public record Missed(Member member, List<Member> by, boolean known) {}
+    public record Missed(LiveMember member, List<LiveMember> by, boolean known) {}
 
     /** Compares all views. A new cluster claims its slots before its nodes meet, so nobody is missed until then. */
     public BusPorts(ObservedCluster cluster, Duration nodeTimeout) {
@@ -40,14 +40,14 @@ public final class BusPorts {
         }
     }
 
-    private void look(Member member) {
+    private void look(LiveMember member) {
         boolean known = cluster.views().stream()
-                .anyMatch(view -> view.beliefs().knows(member.liveId())
+                .anyMatch(view -> view.beliefs().knows(member.id())
                         && !view.tellers().stream().allMatch(member::is));
-        List<Member> by = cluster.views().stream()
+        List<LiveMember> by = cluster.views().stream()
                 .filter(view -> !known
                         || view.beliefs()
-                                .of(member.liveId())
+                                .of(member.id())
                                 .filter(line -> !line.linkUp() || line.health() != MemberBelief.Health.OK)
                                 .isPresent())
                 .flatMap(view -> view.tellers().stream())

@@ -14,11 +14,8 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
 import com.gomomento.valkey.operator.core.plan.Markers;
-import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
 import com.gomomento.valkey.operator.core.volume.Start;
-import com.gomomento.valkey.operator.core.volume.Storage;
-import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,20 +25,9 @@ import java.util.Optional;
  * <p>{@link #neverAnswered}, {@link #silent}, {@link #lost} and their like are degrees of "gone". The table in
  * docs/dev/FAILOVER.md#degrees-of-gone says who must have seen what for each, and what the operator may then do.
  *
- * @param record the ValkeyNode
- * @param pod the pod of the same name, if there is one
- * @param report what the server said, or why it did not
- * @param vitality how much of the member exists, derived from the three above
- * @param answer what the server said, if the member is live
- * @param self what the server said of itself. Rules ask for it all the time, so it is looked up once.
+ * <p>A member whose server answers is a {@link LiveMember}. Each observation has one instance for each member.
  */
-public record Member(
-        NodeRecord record,
-        Optional<PodView> pod,
-        NodeReport report,
-        Vitality vitality,
-        Optional<Reachable> answer,
-        Optional<MemberBelief> self) {
+public sealed class Member permits LiveMember {
 
     /** The UID in place of a ValkeyNode's, if a pod has no ValkeyNode any more. */
     static final String UNRECORDED = "unrecorded";
@@ -52,18 +38,59 @@ public record Member(
     /** A healthy replica finds its new primary within this time. If it takes longer, something else is wrong. */
     private static final long FINDING_SECONDS = 10;
 
+    private final NodeRecord record;
+    private final Optional<PodView> pod;
+    private final NodeReport report;
+    private final Vitality vitality;
+
+    Member(NodeRecord record, Optional<PodView> pod, NodeReport report, Vitality vitality) {
+        this.record = record;
+        this.pod = pod;
+        this.report = report;
+        this.vitality = vitality;
+    }
+
     /** Returns the member that these sources show. */
     static Member of(NodeRecord record, Optional<PodView> pod, NodeReport report) {
         Vitality vitality = vitality(record, pod, report);
-        Optional<Reachable> answer = vitality == Vitality.LIVE && report instanceof Reachable reachable
-                ? Optional.of(reachable)
-                : Optional.empty();
-        return new Member(record, pod, report, vitality, answer, answer.map(Reachable::self));
+        return vitality == Vitality.LIVE && report instanceof Reachable answer
+                ? new LiveMember(record, pod, answer)
+                : new Member(record, pod, report, vitality);
     }
 
     /** Returns this member as lost. For a server that outlives its pod and has nothing that the cluster needs. */
     Member asLost() {
-        return new Member(record, pod, report, Vitality.LOST, Optional.empty(), Optional.empty());
+        return new Member(record, pod, report, Vitality.LOST);
+    }
+
+    /** Returns the ValkeyNode. */
+    public NodeRecord record() {
+        return record;
+    }
+
+    /** Returns the pod of the same name, if there is one. */
+    public Optional<PodView> pod() {
+        return pod;
+    }
+
+    /** Returns what the server said, or why it did not. */
+    public NodeReport report() {
+        return report;
+    }
+
+    /** Returns how much of the member exists, which follows from its ValkeyNode, its pod and its report. */
+    public Vitality vitality() {
+        return vitality;
+    }
+
+    /** Returns this member if it is live. */
+    public Optional<LiveMember> asLive() {
+        return this instanceof LiveMember live ? Optional.of(live) : Optional.empty();
+    }
+
+    /** Returns what the server said, if the member is live. */
+    public Optional<Reachable> answer() {
+        return this instanceof LiveMember live ? Optional.of(live.report()) : Optional.empty();
     }
 
     /** How much of a member exists. */
@@ -247,17 +274,12 @@ public record Member(
 
     /** Returns the node id that the server reports or, if it does not answer, the last one in its ValkeyNode. */
     public Optional<NodeId> nodeId() {
-        return answer.map(Reachable::id).or(() -> record.status().nodeId());
-    }
-
-    /** Returns the node id that the server reports. The member must be live. */
-    public NodeId liveId() {
-        return answer.orElseThrow().id();
+        return answer().map(Reachable::id).or(() -> record.status().nodeId());
     }
 
     /** Returns the release that the server reports, if it answers. */
     public Optional<ServerVersion> version() {
-        return answer.flatMap(said -> version(said.version()));
+        return answer().flatMap(said -> version(said.version()));
     }
 
     /** Reads a release as servers report it; empty if it can't be read. */
@@ -271,32 +293,34 @@ public record Member(
 
     /** Returns the role that the server reports or, if it does not answer, the last one in its ValkeyNode. */
     public Optional<Role> role() {
-        return answer.map(Reachable::role).or(() -> record.status().role());
+        return answer().map(Reachable::role).or(() -> record.status().role());
     }
 
-    /** Returns the slots that the server says it owns; none if it does not answer. */
+    /** Returns the slots that the server says it owns; none if it does not answer(). */
     public SlotSet slots() {
-        return self.map(MemberBelief::slots).orElse(SlotSet.EMPTY);
+        return this instanceof LiveMember live ? live.self().slots() : SlotSet.EMPTY;
     }
 
     /** True if the member answers and is a primary with slots in its own view. */
     public boolean ownsSlots() {
-        return !slots().isEmpty() && answer.orElseThrow().role() == Role.PRIMARY;
+        return this instanceof LiveMember live
+                && !slots().isEmpty()
+                && live.report().role() == Role.PRIMARY;
     }
 
     /** True if the member answers the operator and also serves clients ({@code cluster_state:ok}). */
     public boolean serves() {
-        return answer.filter(Reachable::clusterOk).isPresent();
+        return answer().filter(Reachable::clusterOk).isPresent();
     }
 
     /** Returns the node id of the primary that the member follows in its own view, if it answers and is a replica. */
     public Optional<NodeId> follows() {
-        return self.flatMap(MemberBelief::primary);
+        return this instanceof LiveMember live ? live.self().primary() : Optional.empty();
     }
 
     /** True if the member answers and its link to its primary is up. Then its first sync is over. */
     public boolean inSync() {
-        return answer.flatMap(Reachable::replication)
+        return answer().flatMap(Reachable::replication)
                 .filter(NodeReport.ReplicaLink::up)
                 .isPresent();
     }
@@ -318,15 +342,16 @@ public record Member(
      */
     public boolean holdsCopy() {
         boolean full = record.status().lifecycle() == Lifecycle.ACTIVE
-                || answer.filter(said -> said.offset().bytes() > NEVER_IN_SYNC).isPresent();
-        return answer.flatMap(Reachable::replication)
+                || answer().filter(said -> said.offset().bytes() > NEVER_IN_SYNC)
+                        .isPresent();
+        return answer().flatMap(Reachable::replication)
                 .filter(link -> link.copied() || (full && !link.emptied()))
                 .isPresent();
     }
 
     /** True for a replica that has been in sync. A former primary has not, until it has copied its successor. */
     public boolean wasInSync() {
-        return answer.flatMap(Reachable::replication)
+        return answer().flatMap(Reachable::replication)
                 .filter(NodeReport.ReplicaLink::copied)
                 .isPresent();
     }
@@ -344,14 +369,14 @@ public record Member(
     }
 
     private Optional<Long> secondsWithoutLink() {
-        return answer.flatMap(Reachable::replication)
+        return answer().flatMap(Reachable::replication)
                 .filter(link -> !link.up())
                 .map(link -> link.downSeconds().orElse(Long.MAX_VALUE));
     }
 
     /** Returns where a live server's stream of changes comes from, if the adapter reports that. */
     public Optional<ReplicationHistory> history() {
-        return answer.flatMap(said -> said.load().details().history());
+        return answer().flatMap(said -> said.load().details().history());
     }
 
     /** True if its pod keeps the server's files on a volume. */
@@ -372,7 +397,7 @@ public record Member(
         if (!hasVolume()) {
             return Optional.empty();
         }
-        return answer.flatMap(said -> said.load().details().appendOnlyFile());
+        return answer().flatMap(said -> said.load().details().appendOnlyFile());
     }
 
     /** True if its volume is known to have the server's data just now. */
@@ -383,21 +408,6 @@ public record Member(
     /** True if a new member may be in sync, but its volume does not have the data yet. Later rewrites of the file don't count. */
     public boolean awaitsDisk() {
         return hasVolume() && record.status().lifecycle() == Lifecycle.JOINING && !isOnDisk();
-    }
-
-    /** False if a live server may answer a write before its volume has it. */
-    public boolean syncsEachWrite() {
-        String always = Storage.Fsync.ALWAYS.directive();
-        return !hasVolume()
-                || answer.orElseThrow()
-                        .directives()
-                        .getOrDefault(VolumeDirectives.FSYNC, always)
-                        .equals(always);
-    }
-
-    /** Returns the member's name, node id and address for commands to its peers. The member must be live, so that its pod has an address. */
-    public ValkeyAction.Peer asPeer() {
-        return new ValkeyAction.Peer(name(), liveId(), pod.flatMap(PodView::ip).orElseThrow());
     }
 
     /** True if its ValkeyNode exists. */

@@ -51,17 +51,16 @@ public final class Members {
         if (members.values().stream().noneMatch(Member::outlivesPod)) {
             return members;
         }
-        Set<NodeId> alive = members.values().stream()
-                .filter(Member::live)
-                .map(Member::liveId)
-                .collect(Collectors.toSet());
-        List<Member> staying = members.values().stream()
-                .filter(member -> member.live() && !member.outlivesPod())
+        Set<NodeId> alive =
+                LiveMember.among(members.values()).stream().map(LiveMember::id).collect(Collectors.toSet());
+        List<LiveMember> staying = LiveMember.among(members.values()).stream()
+                .filter(member -> !member.outlivesPod())
                 .toList();
-        members.replaceAll((name, member) ->
-                member.outlivesPod() && (!needed(member, alive) || isOfEarlierCluster(member, staying))
-                        ? member.asLost()
-                        : member);
+        members.replaceAll((name, member) -> member instanceof LiveMember live
+                        && live.outlivesPod()
+                        && (!needed(live, alive) || isOfEarlierCluster(live, staying))
+                ? member.asLost()
+                : member);
         return members;
     }
 
@@ -69,10 +68,10 @@ public final class Members {
      * True if the cluster was formed anew while this server was away, so that strangers own its slots. Their config epochs have begun
      * again, so it could win the slots at an introduction. The owners would then delete their keys, and its kubelet would end the last copy.
      */
-    private static boolean isOfEarlierCluster(Member member, List<Member> staying) {
-        Beliefs view = member.answer().orElseThrow().view();
+    private static boolean isOfEarlierCluster(LiveMember member, List<LiveMember> staying) {
+        Beliefs view = member.report().view();
         return member.ownsSlots()
-                && staying.stream().allMatch(other -> view.of(other.liveId()).isEmpty())
+                && staying.stream().allMatch(other -> view.of(other.id()).isEmpty())
                 && staying.stream()
                         .map(Member::slots)
                         .reduce(member.slots(), SlotSet::minus)

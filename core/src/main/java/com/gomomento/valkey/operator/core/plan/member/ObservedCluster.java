@@ -61,7 +61,7 @@ public record ObservedCluster(
         Instant now,
         boolean formed,
         SortedMap<NodeName, Member> members,
-        List<Member> live,
+        List<LiveMember> live,
         List<Reachable> answers,
         List<View> views,
         Map<NodeId, Member> standingById,
@@ -70,7 +70,7 @@ public record ObservedCluster(
         SlotSet ownerless,
         SortedMap<NodeId, SlotSet> believedOwners,
         SilentOwners silentOwners,
-        SortedMap<NodeId, List<Member>> followers,
+        SortedMap<NodeId, List<LiveMember>> followers,
         Set<NodeId> moving,
         SlotSet servedSlots,
         SlotSet free,
@@ -86,9 +86,8 @@ public record ObservedCluster(
             Memories memories,
             Instant now) {
         SortedMap<NodeName, Member> members = Members.of(UnwritablePods.withNotes(observation, memories));
-        List<Member> live = members.values().stream().filter(Member::live).toList();
-        List<Reachable> answers =
-                live.stream().map(member -> member.answer().orElseThrow()).toList();
+        List<LiveMember> live = LiveMember.among(members.values());
+        List<Reachable> answers = live.stream().map(LiveMember::report).toList();
         List<View> views = View.of(live);
         Map<NodeId, Member> standingById = Members.byId(members.values(), false);
         SlotSet disowned = OrphanedSlots.of(views, standingById, live);
@@ -137,8 +136,8 @@ public record ObservedCluster(
                 .isPresent();
     }
 
-    private static SortedMap<NodeId, List<Member>> followers(List<Member> live) {
-        SortedMap<NodeId, List<Member>> followers = live.stream()
+    private static SortedMap<NodeId, List<LiveMember>> followers(List<LiveMember> live) {
+        SortedMap<NodeId, List<LiveMember>> followers = live.stream()
                 .filter(member -> member.follows().isPresent())
                 .collect(Collectors.groupingBy(
                         member -> member.follows().orElseThrow(), TreeMap::new, Collectors.toUnmodifiableList()));
@@ -151,21 +150,21 @@ public record ObservedCluster(
     }
 
     /** Returns the live members that follow this live one, by name. */
-    public List<Member> followersOf(Member primary) {
-        return followers.getOrDefault(primary.liveId(), List.of());
+    public List<LiveMember> followersOf(LiveMember primary) {
+        return followers.getOrDefault(primary.id(), List.of());
     }
 
-    private static Set<NodeId> moving(List<Member> live) {
+    private static Set<NodeId> moving(List<LiveMember> live) {
         Set<NodeId> moving = new TreeSet<>();
-        for (Member member : live) {
-            for (SlotMigration migration : member.answer().orElseThrow().migrations()) {
+        for (LiveMember member : live) {
+            for (SlotMigration migration : member.report().migrations()) {
                 if (migration.active()) {
                     moving.add(migration.source());
                     moving.add(migration.target());
                 }
             }
-            for (OpenSlot slot : member.self().orElseThrow().openSlots()) {
-                moving.add(member.liveId());
+            for (OpenSlot slot : member.self().openSlots()) {
+                moving.add(member.id());
                 moving.add(slot.peer());
             }
         }

@@ -28,7 +28,7 @@ public final class OrphanedSlots {
     private OrphanedSlots() {}
 
     /** Returns the slots that look orphaned in what was just seen. */
-    static SlotSet of(List<View> views, Map<NodeId, Member> standing, Collection<Member> live) {
+    static SlotSet of(List<View> views, Map<NodeId, Member> standing, Collection<LiveMember> live) {
         SlotSet disowned = SlotSet.EMPTY;
         SlotSet others = SlotSet.union(live.stream().map(Member::slots).toList());
         for (View view : views) {

@@ -35,14 +35,14 @@ public final class SilentOwners {
      * lacks the data that its successor has received since, and its peers are about to tell it. They can do so only if it knows
      * the successor, otherwise this is false.
      */
-    public boolean succeeded(Member member) {
-        if (latest.isEmpty() || member.self().isEmpty()) {
+    public boolean succeeded(LiveMember member) {
+        if (latest.isEmpty()) {
             return false;
         }
-        MemberBelief self = member.self().get();
+        MemberBelief self = member.self();
         return latest.values().stream()
                 .anyMatch(line -> line.epoch().compareTo(self.epoch()) > 0
                         && line.slots().intersects(self.slots())
-                        && member.answer().orElseThrow().view().knows(line.id()));
+                        && member.report().view().knows(line.id()));
     }
 }

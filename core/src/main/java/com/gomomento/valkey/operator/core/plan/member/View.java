@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * @param beliefs what these members believe
  * @param tellers the members
  */
-public record View(Beliefs beliefs, List<Member> tellers) {
+public record View(Beliefs beliefs, List<LiveMember> tellers) {
 
     /** A node that was introduced knows others long before this time is over. */
     private static final Duration JOINING = Duration.ofSeconds(60);
@@ -31,11 +31,11 @@ public record View(Beliefs beliefs, List<Member> tellers) {
     }
 
     /** Returns the views of live members, in the order of the first member that has each. */
-    static List<View> of(List<Member> live) {
-        IdentityHashMap<Beliefs, List<Member>> tellers = new IdentityHashMap<>();
+    static List<View> of(List<LiveMember> live) {
+        IdentityHashMap<Beliefs, List<LiveMember>> tellers = new IdentityHashMap<>();
         List<Beliefs> order = new ArrayList<>();
-        for (Member member : live) {
-            Beliefs beliefs = member.answer().orElseThrow().view();
+        for (LiveMember member : live) {
+            Beliefs beliefs = member.report().view();
             tellers.computeIfAbsent(beliefs, first -> {
                         order.add(first);
                         return new ArrayList<>();
@@ -58,7 +58,7 @@ public record View(Beliefs beliefs, List<Member> tellers) {
     public static List<View> connected(List<View> views, Set<NodeId> failed, boolean hasBeenActive, Instant now) {
         return views.stream()
                 .filter(view -> view.tellers().stream()
-                        .anyMatch(member -> !failed.contains(member.liveId())
+                        .anyMatch(member -> !failed.contains(member.id())
                                 && !(hasBeenActive && view.reachesNobody() && isOld(member, now))))
                 .toList();
     }

@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.MemberBelief.Health;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -53,25 +54,25 @@ public final class FollowRule implements Rule.Repair {
             // highest.
             situation.shards().values().stream()
                     .flatMap(shard -> claimant(shard, situation).stream())
-                    .forEach(owner -> draft.act(new ValkeyAction.BumpEpoch(owner.name(), owner.liveId())));
+                    .forEach(owner -> draft.act(new ValkeyAction.BumpEpoch(owner.name(), owner.id())));
         }
         for (Shard shard : situation.shards().values()) {
             // A new pod may be the only one to which a misplaced primary can hand the shard back.
-            Optional<Member> primary =
+            Optional<LiveMember> primary =
                     MisplacedPrimaries.leaderOf(shard, situation).or(shard::lead);
             boolean awaitsOwner = shard.owner().isEmpty()
                     && (!situation.complete() || draft.volumes().recovers(shard.id()));
             if (primary.isEmpty() || awaitsOwner) {
                 continue;
             }
-            Member lead = primary.get();
-            for (Member member : shard.live()) {
+            LiveMember lead = primary.get();
+            for (LiveMember member : shard.live()) {
                 if (misjudged(member, lead, situation)) {
-                    draft.act(new ValkeyAction.BumpEpoch(lead.name(), lead.liveId()));
+                    draft.act(new ValkeyAction.BumpEpoch(lead.name(), lead.id()));
                 }
                 if (!member.is(lead)
                         && !mayOwnSlots(member, situation)
-                        && !member.follows().equals(Optional.of(lead.liveId()))
+                        && !member.follows().equals(Optional.of(lead.id()))
                         && Succession.copiedFrom(member, situation).isEmpty()) {
                     Optional<WaitsUntil> obstacle = Filling.mayFollow(member, situation)
                             ? obstacle(member, lead, situation)
@@ -81,7 +82,7 @@ public final class FollowRule implements Rule.Repair {
                             "pod " + member.name() + " becomes a replica of " + lead.name(),
                             obstacle);
                     if (obstacle.isEmpty()) {
-                        draft.act(new ValkeyAction.Replicate(member.name(), member.liveId(), lead.liveId()));
+                        draft.act(new ValkeyAction.Replicate(member.name(), member.id(), lead.id()));
                     }
                 }
             }
@@ -89,22 +90,22 @@ public final class FollowRule implements Rule.Repair {
     }
 
     /** A peer that has never heard from a dead primary keeps that primary's slots with its predecessor, and no gossip corrects that. */
-    private static boolean mayOwnSlots(Member member, Situation situation) {
+    private static boolean mayOwnSlots(LiveMember member, Situation situation) {
         SlotSet passedOn = member.follows()
                 .filter(primary -> situation.standing(primary).isEmpty() && situation.unsettledFor(PATIENCE))
                 .map(situation::believedSlots)
                 .orElse(SlotSet.EMPTY);
-        return !passedOn.containsAll(situation.believedSlots(member.liveId()));
+        return !passedOn.containsAll(situation.believedSlots(member.id()));
     }
 
     /**
      * True if some view has shown a replica as a primary for a while, although it is in sync with the primary that it follows.
      */
-    private static boolean misjudged(Member member, Member lead, Situation situation) {
+    private static boolean misjudged(LiveMember member, Member lead, Situation situation) {
         return situation.unsettledFor(PATIENCE)
                 && member.inSyncWith(lead)
                 && situation.views().stream()
-                        .flatMap(view -> view.beliefs().of(member.liveId()).stream())
+                        .flatMap(view -> view.beliefs().of(member.id()).stream())
                         .anyMatch(line -> !line.handshake() && line.role() == Role.PRIMARY);
     }
 
@@ -120,7 +121,7 @@ public final class FollowRule implements Rule.Repair {
      * Returns a shard's owner, or else the member that alone serves its slots. A new replica that takes over
      * before it has heard of the other shards picks an epoch below that of its dead primary, and so nobody believes it.
      */
-    private static Optional<Member> claimant(Shard shard, Situation situation) {
+    private static Optional<LiveMember> claimant(Shard shard, Situation situation) {
         return shard.owner()
                 .or(() -> shard.live().stream()
                         .filter(heir -> !heir.slots().isEmpty())
@@ -137,10 +138,10 @@ public final class FollowRule implements Rule.Repair {
 
     /** True for a new pod without slots or primary. It becomes a replica only once its shard has an owner, so nothing may wait for it. */
     private static boolean isNewcomer(Member member, Situation situation) {
-        return member.live()
-                && member.follows().isEmpty()
-                && member.slots().isEmpty()
-                && situation.believedSlots(member.liveId()).isEmpty();
+        return member instanceof LiveMember live
+                && live.follows().isEmpty()
+                && live.slots().isEmpty()
+                && situation.believedSlots(live.id()).isEmpty();
     }
 
     /** True if some view gives slots that a member serves to a node that is gone. */
@@ -152,11 +153,11 @@ public final class FollowRule implements Rule.Repair {
     }
 
     /** Returns what has to come before the member can become a replica. A command that names an unknown node would fail. */
-    private static Optional<WaitsUntil> obstacle(Member member, Member lead, Situation situation) {
-        if (!member.answer().orElseThrow().view().knows(lead.liveId()) || !knownToAll(lead.liveId(), situation)) {
+    private static Optional<WaitsUntil> obstacle(LiveMember member, LiveMember lead, Situation situation) {
+        if (!member.report().view().knows(lead.id()) || !knownToAll(lead.id(), situation)) {
             return waitsUntil("all pods know " + lead.name());
         }
-        if (!knownToAll(member.liveId(), situation)) {
+        if (!knownToAll(member.id(), situation)) {
             return waitsUntil("all pods know " + member.name());
         }
         if (lacksVoter(member, lead, situation)) {
@@ -175,13 +176,13 @@ public final class FollowRule implements Rule.Repair {
      *
      * <p>The wait ends within the node time-out, because by then each primary has answered the pod or is suspected by it.
      */
-    private static boolean lacksVoter(Member member, Member lead, Situation situation) {
-        Beliefs view = member.answer().orElseThrow().view();
+    private static boolean lacksVoter(LiveMember member, LiveMember lead, Situation situation) {
+        Beliefs view = member.report().view();
         List<MemberBelief> voters = Succession.voters(lead);
         return member.follows().isEmpty()
                 && voters.stream()
                         .filter(voter ->
-                                voters.size() > ALWAYS_SAFE_VOTERS || voter.id().equals(lead.liveId()))
+                                voters.size() > ALWAYS_SAFE_VOTERS || voter.id().equals(lead.id()))
                         .filter(voter -> voter.health() == Health.OK && voter.linkUp())
                         .filter(voter -> situation
                                 .standing(voter.id())

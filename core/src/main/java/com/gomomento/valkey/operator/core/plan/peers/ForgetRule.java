@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.View;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -64,8 +65,8 @@ public final class ForgetRule implements Rule.Repair {
                     Reason.Kind.PROGRESS,
                     was.map(name -> "running CLUSTER FORGET for the removed pod " + name)
                             .orElse("running CLUSTER FORGET for the node id " + id + ", which no pod has"));
-            for (Member teller : situation.live()) {
-                Reachable answer = teller.answer().orElseThrow();
+            for (LiveMember teller : situation.live()) {
+                Reachable answer = teller.report();
                 if (!answer.view().lists(id)) {
                     continue;
                 }
@@ -74,7 +75,7 @@ public final class ForgetRule implements Rule.Repair {
                     // replicas alive for a while.
                     draft.wakeWhenNoticed();
                 } else {
-                    draft.act(new ValkeyAction.Forget(teller.name(), teller.liveId(), id, was, false));
+                    draft.act(new ValkeyAction.Forget(teller.name(), teller.id(), id, was, false));
                 }
             }
         });

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.RestartedServer;
@@ -111,7 +112,7 @@ public final class LostShardRule implements Rule.Repair {
         if (RestartedServer.find(situation).isEmpty()) {
             tellLoss(id, slots, dead, situation, draft);
         }
-        List<Member> empty = situation.live().stream()
+        List<LiveMember> empty = situation.live().stream()
                 .filter(member -> member.follows().filter(id::equals).isPresent())
                 .toList();
         // These replicas never received the data. They go first, because a node can't forget its primary.
@@ -123,13 +124,13 @@ public final class LostShardRule implements Rule.Repair {
             draft.wakeWhenNoticed();
             return;
         }
-        for (Member teller : situation.live()) {
-            Reachable answer = teller.answer().orElseThrow();
+        for (LiveMember teller : situation.live()) {
+            Reachable answer = teller.report();
             if (!answer.view().lists(id)) {
                 continue;
             }
             if (Guards.dead(answer, id) && Guards.keepsMajority(answer, id) && !draft.forgetsOwnerOn(teller.name())) {
-                draft.act(new ValkeyAction.Forget(teller.name(), teller.liveId(), id, dead.map(Member::name), true));
+                draft.act(new ValkeyAction.Forget(teller.name(), teller.id(), id, dead.map(Member::name), true));
             } else {
                 // The node has not noticed the death yet, or must forget others first. Both are settled after the
                 // node time-out.

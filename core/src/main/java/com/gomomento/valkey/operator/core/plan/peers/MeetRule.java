@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -38,7 +39,7 @@ public final class MeetRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        List<Member> live = situation.live().stream()
+        List<LiveMember> live = situation.live().stream()
                 .filter(member -> !lacksName(member, situation))
                 .toList();
         // A new cluster claims its slots before any introduction; see docs/adr/0013-slots-before-introductions.md.
@@ -51,8 +52,8 @@ public final class MeetRule implements Rule.Repair {
                 && strangers(situation.views().getFirst().beliefs(), live).isEmpty()) {
             return;
         }
-        List<Member> byStanding = live.stream()
-                .sorted(Comparator.comparing(Member::ownsSlots)
+        List<LiveMember> byStanding = live.stream()
+                .sorted(Comparator.comparing(LiveMember::ownsSlots)
                         .thenComparingInt(member -> view(member).size())
                         .reversed()
                         .thenComparing(Member::name))
@@ -60,7 +61,7 @@ public final class MeetRule implements Rule.Repair {
         // While a cluster is formed, one node introduces all, and gossip tells the rest: that is faster than a full
         // mesh. Later a newcomer is useful only when all know it, and gossip may take the whole node time-out to
         // reach the last node.
-        List<Member> hosts = live.stream().anyMatch(Member::ownsSlots) && situation.hasBeenActive()
+        List<LiveMember> hosts = live.stream().anyMatch(Member::ownsSlots) && situation.hasBeenActive()
                 ? byStanding.stream()
                         .filter(member -> member.ownsSlots() || member.follows().isPresent())
                         .limit(MAX_HOSTS)
@@ -70,11 +71,11 @@ public final class MeetRule implements Rule.Repair {
         Set<NodeName> joining = new TreeSet<>();
         // Hosts with the same view lack the same members.
         IdentityHashMap<Beliefs, List<ValkeyAction.Peer>> byView = new IdentityHashMap<>();
-        for (Member host : hosts) {
+        for (LiveMember host : hosts) {
             List<ValkeyAction.Peer> strangers = byView.computeIfAbsent(view(host), view -> strangers(view, live));
             if (!strangers.isEmpty()) {
                 strangers.forEach(peer -> joining.add(peer.name()));
-                draft.act(new ValkeyAction.Meet(host.name(), host.liveId(), strangers));
+                draft.act(new ValkeyAction.Meet(host.name(), host.id(), strangers));
             }
         }
         if (!joining.isEmpty()) {
@@ -92,19 +93,19 @@ public final class MeetRule implements Rule.Repair {
     }
 
     /** Returns the live members that a view does not know, or knows at another address. */
-    private static List<ValkeyAction.Peer> strangers(Beliefs view, List<Member> live) {
+    private static List<ValkeyAction.Peer> strangers(Beliefs view, List<LiveMember> live) {
         List<ValkeyAction.Peer> strangers = new ArrayList<>();
-        for (Member member : live) {
+        for (LiveMember member : live) {
             Optional<String> ip = member.pod().flatMap(pod -> pod.ip());
             if (ip.isPresent() && stranger(member, ip.get(), view)) {
-                strangers.add(new ValkeyAction.Peer(member.name(), member.liveId(), ip.get()));
+                strangers.add(new ValkeyAction.Peer(member.name(), member.id(), ip.get()));
             }
         }
         return strangers;
     }
 
-    private static boolean stranger(Member member, String ip, Beliefs host) {
-        Optional<MemberBelief> known = host.of(member.liveId());
+    private static boolean stranger(LiveMember member, String ip, Beliefs host) {
+        Optional<MemberBelief> known = host.of(member.id());
         boolean moved = known.filter(line ->
                         !line.handshake() && !line.linkUp() && !line.ip().equals(Optional.of(ip)))
                 .isPresent();
@@ -114,7 +115,7 @@ public final class MeetRule implements Rule.Repair {
                                 line.handshake() && line.ip().filter(ip::equals).isPresent());
     }
 
-    private static Beliefs view(Member live) {
-        return live.answer().orElseThrow().view();
+    private static Beliefs view(LiveMember live) {
+        return live.report().view();
     }
 }

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.objects.ObjectView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ObjectAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -104,7 +105,7 @@ public final class BudgetRule implements Rule.Repair {
                 && situation.replacingShard().isEmpty();
     }
 
-    private static Stream<Member> drained(Situation situation) {
+    private static Stream<LiveMember> drained(Situation situation) {
         return situation.live().stream()
                 .filter(member -> situation.inputs().notice(member).isPresent());
     }

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -182,7 +183,7 @@ public final class RetireRule implements Rule.Repair {
 
     private static void retireReplaced(Shard shard, Situation situation, Draft draft) {
         for (Seat seat : shard.seats()) {
-            Optional<Member> inTheWay = tooOldToShare(seat, shard, situation);
+            Optional<LiveMember> inTheWay = tooOldToShare(seat, shard, situation);
             if (inTheWay.isPresent()) {
                 removeOutOfSync(inTheWay.get(), draft);
                 continue;
@@ -208,8 +209,8 @@ public final class RetireRule implements Rule.Repair {
      * Returns the member that has to leave a shared seat whose keeper is outdated and can't read its primary. That replacement would never end,
      * and so would hold up the rolling update that mends it. Of the members that are too old, the one with the least data goes.
      */
-    private static Optional<Member> tooOldToShare(Seat seat, Shard shard, Situation situation) {
-        Optional<Member> primary = situation.primaryOf(shard).filter(Member::serves);
+    private static Optional<LiveMember> tooOldToShare(Seat seat, Shard shard, Situation situation) {
+        Optional<LiveMember> primary = situation.primaryOf(shard).filter(Member::serves);
         if (seat.replaced().isEmpty()
                 || primary.isEmpty()
                 || situation.inputs().hasCurrentTemplate(Removal.keeper(seat))) {
@@ -218,10 +219,10 @@ public final class RetireRule implements Rule.Repair {
         Predicate<Member> isTooOld = member -> ViewAgreement.cannotReadPrimary(member, primary.get());
         boolean stuck = isTooOld.test(Removal.keeper(seat))
                 && seat.replaced().stream().allMatch(isTooOld.or(Member::inSync).or(primary.get()::is));
-        return seat.standing().stream()
+        return LiveMember.among(seat.standing()).stream()
                 .filter(member -> stuck && isTooOld.test(member))
-                .min(Comparator.comparing(Member::holdsCopy)
-                        .thenComparing(member -> member.answer().orElseThrow().offset()))
+                .min(Comparator.comparing(LiveMember::holdsCopy)
+                        .thenComparing(member -> member.report().offset()))
                 .filter(member -> Removal.unused(member, situation));
     }
 
@@ -237,7 +238,7 @@ public final class RetireRule implements Rule.Repair {
      * come to that replica only after the replaced member has gone.
      */
     private static void makeWayForACopy(Shard shard, Member old, Situation situation, Draft draft) {
-        Optional<Member> primary = situation.primaryOf(shard).filter(owner -> owner.serves() && old.inSync());
+        Optional<LiveMember> primary = situation.primaryOf(shard).filter(owner -> owner.serves() && old.inSync());
         if (primary.isEmpty()
                 || situation.basis() != Situation.Basis.DECLARED
                 || !hasOnlyCopy(shard, old, primary.get(), situation)) {
@@ -266,22 +267,22 @@ public final class RetireRule implements Rule.Repair {
 
     /** Returns what has to come before a successor and its shard can do without the member that it replaces. */
     private static Optional<WaitsUntil> obstacle(Shard shard, Member old, Member successor, Situation situation) {
-        Optional<Member> serving = situation.primaryOf(shard).filter(owner -> owner.serves() && !owner.is(old));
+        Optional<LiveMember> serving = situation.primaryOf(shard).filter(owner -> owner.serves() && !owner.is(old));
         if (serving.isEmpty()) {
             return waitsUntil("another pod of shard " + shard.id().index() + " is primary and serves clients");
         }
-        Member owner = serving.get();
-        if (!ViewAgreement.acceptedByAll(successor, owner, situation)) {
+        LiveMember owner = serving.get();
+        if (!(successor instanceof LiveMember taker && ViewAgreement.acceptedByAll(taker, owner, situation))) {
             return waitsUntil(ViewAgreement.obstacle(successor, owner));
         }
-        if (!old.live()) {
+        if (!(old instanceof LiveMember giver)) {
             return Optional.empty();
         }
-        Optional<WaitsUntil> module = ModuleFit.obstacle(successor, owner, situation);
+        Optional<WaitsUntil> module = ModuleFit.obstacle(taker, owner, situation);
         if (module.isPresent() && !lackTheSameModules(old, successor, owner, situation)) {
             return module;
         }
-        return OutsideClients.obstacle(successor, old, situation).or(() -> missingCopy(shard, old, owner, situation));
+        return OutsideClients.obstacle(taker, giver, situation).or(() -> missingCopy(shard, old, owner, situation));
     }
 
     /**
@@ -296,7 +297,7 @@ public final class RetireRule implements Rule.Repair {
      *
      * <p>These replicas hold no copy. So the old member stays if it has the only copy besides the primary's.
      */
-    private static Optional<WaitsUntil> missingCopy(Shard shard, Member old, Member owner, Situation situation) {
+    private static Optional<WaitsUntil> missingCopy(Shard shard, Member old, LiveMember owner, Situation situation) {
         if (hasOnlyCopy(shard, old, owner, situation)) {
             return waitsUntil("another replica of " + owner.name() + " is in sync");
         }
@@ -311,7 +312,7 @@ public final class RetireRule implements Rule.Repair {
     }
 
     /** True if a replaced member can copy the primary, and none of the replicas that stay can. */
-    private static boolean hasOnlyCopy(Shard shard, Member old, Member owner, Situation situation) {
+    private static boolean hasOnlyCopy(Shard shard, Member old, LiveMember owner, Situation situation) {
         List<Member> replicas = keepers(shard, situation).stream()
                 .filter(member -> !member.is(owner))
                 .toList();
@@ -320,7 +321,7 @@ public final class RetireRule implements Rule.Repair {
                 && !ViewAgreement.cannotReadPrimary(old, owner);
     }
 
-    private static boolean staysOutOfSync(Member member, Member owner, Situation situation) {
+    private static boolean staysOutOfSync(Member member, LiveMember owner, Situation situation) {
         return ViewAgreement.cannotReadPrimary(member, owner) || ViewAgreement.beyondHelp(member, situation);
     }
 

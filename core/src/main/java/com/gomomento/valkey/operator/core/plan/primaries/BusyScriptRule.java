@@ -97,8 +97,6 @@ public final class BusyScriptRule implements Rule.Repair {
                         .anyMatch(replica -> replica.follows().equals(member.nodeId())
                                 && replica.holdsCopy()
                                 && !replica.outlivesPod()
-                                && UnreachablePrimary.missedSeconds(
-                                                replica.answer().orElseThrow())
-                                        <= quiet);
+                                && UnreachablePrimary.missedSeconds(replica.report()) <= quiet);
     }
 }

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
@@ -56,7 +57,7 @@ public final class FailedHandovers {
      *
      * @return whether the next try is not due yet
      */
-    static boolean mustWait(Member primary, Situation situation, Draft draft) {
+    static boolean mustWait(LiveMember primary, Situation situation, Draft draft) {
         Optional<Failures> last = last(primary, situation);
         if (last.isEmpty()) {
             return false;
@@ -89,14 +90,14 @@ public final class FailedHandovers {
         Map<NodeId, Failures> failures = new LinkedHashMap<>();
         situation.live().stream()
                 .filter(member -> member.follows().isEmpty())
-                .forEach(primary -> last(primary, situation).ifPresent(last -> failures.put(primary.liveId(), last)));
+                .forEach(primary -> last(primary, situation).ifPresent(last -> failures.put(primary.id(), last)));
         return failures;
     }
 
     /** Returns the remembered failures, and one more if a try has just failed. Once tries have stopped, they are not forgotten. */
-    private static Optional<Failures> last(Member primary, Situation situation) {
+    private static Optional<Failures> last(LiveMember primary, Situation situation) {
         Optional<Failures> before = situation
-                .recall(FAILURES, primary.liveId())
+                .recall(FAILURES, primary.id())
                 .filter(known -> known.count() >= MOST_TRIES
                         || known.noticedAt().plus(RECENT).isAfter(situation.now()));
         if (!hasJustFailed(primary, situation)) {
@@ -109,20 +110,20 @@ public final class FailedHandovers {
     }
 
     /** True if a replica should have taken over by now and still follows. */
-    private static boolean hasJustFailed(Member primary, Situation situation) {
+    private static boolean hasJustFailed(LiveMember primary, Situation situation) {
         return replicas(primary, situation)
                 .flatMap(member ->
                         Stream.ofNullable(situation.ledger().pending().get(ValkeyAction.Failover.key(member.name()))))
                 .anyMatch(shows -> !shows.isAfter(situation.now()));
     }
 
-    private static Stream<Member> replicas(Member primary, Situation situation) {
+    private static Stream<LiveMember> replicas(LiveMember primary, Situation situation) {
         return situation.cluster().followersOf(primary).stream();
     }
 
     /** Returns what may decide whether a planned failover succeeds: the replicas, the spec, and whether clients write much. */
-    private static Fingerprint circumstances(Member primary, Situation situation) {
-        boolean quiet = primary.answer().orElseThrow().load().bytesPerSecond() < QUIET_BYTES_PER_SECOND;
+    private static Fingerprint circumstances(LiveMember primary, Situation situation) {
+        boolean quiet = primary.report().load().bytesPerSecond() < QUIET_BYTES_PER_SECOND;
         return Fingerprint.of(
                 replicas(primary, situation).map(Member::name).toList().toString(),
                 situation.inputs().fingerprint().hex(),

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.primaries;
 
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -39,7 +40,7 @@ public final class HandoverRule implements Rule.Change {
     @Override
     public void apply(Situation situation, Draft draft) {
         for (Shard shard : situation.shards().values()) {
-            Optional<Member> primary = situation.primaryOf(shard);
+            Optional<LiveMember> primary = situation.primaryOf(shard);
             Optional<Seat> seat = primary.flatMap(owner -> shard.seats().stream()
                     .filter(any -> any.replaced().stream().anyMatch(owner::is))
                     .findFirst());
@@ -72,24 +73,26 @@ public final class HandoverRule implements Rule.Change {
                 && situation.shards().values().stream().allMatch(HandoverRule::isInSync);
     }
 
-    private static void handOver(Shard shard, Member owner, Member keeper, Situation situation, Draft draft) {
-        Optional<Member> heir = heir(shard, owner, keeper, situation);
-        Member next = heir.orElse(keeper);
-        Optional<WaitsUntil> obstacle =
-                obstacle(owner, keeper, heir, situation).or(() -> obstacleOfHeir(shard, owner, next, situation));
+    private static void handOver(Shard shard, LiveMember owner, Member keeper, Situation situation, Draft draft) {
+        Optional<LiveMember> heir = heir(shard, owner, keeper, situation);
+        Optional<LiveMember> next = heir.or(keeper::asLive);
+        // A keeper that does not answer is an obstacle itself.
+        Optional<WaitsUntil> obstacle = obstacle(owner, keeper, heir, situation)
+                .or(() -> next.flatMap(live -> obstacleOfHeir(shard, owner, live, situation)));
         draft.because(
                 Reason.Kind.PROGRESS,
-                "pod " + next.name() + " becomes the primary in place of " + owner.name(),
+                "pod " + next.map(Member::name).orElse(keeper.name()) + " becomes the primary in place of "
+                        + owner.name(),
                 obstacle);
         if (obstacle.isEmpty() && !FailedHandovers.mustWait(owner, situation, draft)) {
             draft.wakeWithin(POLL);
-            draft.disrupt(new ValkeyAction.Failover(
-                    next.name(), next.liveId(), owner.liveId(), ValkeyAction.Failover.Mode.GRACEFUL));
+            next.ifPresent(live -> draft.disrupt(new ValkeyAction.Failover(
+                    live.name(), live.id(), owner.id(), ValkeyAction.Failover.Mode.GRACEFUL)));
         }
     }
 
     private static Optional<WaitsUntil> obstacle(
-            Member owner, Member keeper, Optional<Member> heir, Situation situation) {
+            LiveMember owner, Member keeper, Optional<LiveMember> heir, Situation situation) {
         // A primary that may end at any moment does not wait for its own successor if another replica can take over.
         boolean urgent = (owner.outlivesPod() || leavesEarly(owner, situation)) && heir.isPresent();
         if (!urgent) {
@@ -101,7 +104,8 @@ public final class HandoverRule implements Rule.Change {
         return ViewAgreement.slotsObstacle(owner, situation).or(situation::obstacle);
     }
 
-    private static Optional<WaitsUntil> obstacleOfHeir(Shard shard, Member owner, Member heir, Situation situation) {
+    private static Optional<WaitsUntil> obstacleOfHeir(
+            Shard shard, Member owner, LiveMember heir, Situation situation) {
         return Succession.linkObstacle(heir, situation)
                 .or(() -> Succession.evictionObstacle(heir, owner, situation))
                 .or(() -> situation.shards().values().stream()
@@ -114,17 +118,16 @@ public final class HandoverRule implements Rule.Change {
      * Returns the replica that was told to take over already. Otherwise returns the one with the most data among those that stay
      * and can take over.
      */
-    private static Optional<Member> heir(Shard shard, Member owner, Member keeper, Situation situation) {
-        Optional<Member> told = shard.live().stream()
+    private static Optional<LiveMember> heir(Shard shard, LiveMember owner, Member keeper, Situation situation) {
+        Optional<LiveMember> told = shard.live().stream()
                 .filter(member -> !member.is(owner) && Succession.takesOver(member, situation))
                 .findFirst();
         List<Seat> leaving = Removal.surplus(shard, situation);
         return told.or(() -> shard.seats().stream()
                 .filter(seat -> !leaving.contains(seat))
-                .flatMap(seat -> seat.keeper().stream())
+                .flatMap(seat -> seat.keeper().flatMap(Member::asLive).stream())
                 .filter(member -> situation.inputs().isUpToDate(member) && Succession.takes(member, owner, situation))
-                .max(Comparator.comparing(
-                                (Member member) -> member.answer().orElseThrow().offset())
+                .max(Comparator.comparing((LiveMember member) -> member.report().offset())
                         .thenComparing(member -> member.equals(keeper))
                         .thenComparing(Comparator.comparing(Member::name).reversed())));
     }

@@ -5,6 +5,7 @@ import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waits
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -41,10 +42,10 @@ public final class MisplacedPrimaryRule implements Rule.Repair {
     }
 
     private static void handBack(Situation situation, Draft draft) {
-        for (Member stray : situation.misplacedPrimaries()) {
-            List<Member> own = MisplacedPrimaries.led(
+        for (LiveMember stray : situation.misplacedPrimaries()) {
+            List<LiveMember> own = MisplacedPrimaries.led(
                     stray, situation.cluster(), situation.spec().shards());
-            Optional<Member> heir = own.stream()
+            Optional<LiveMember> heir = own.stream()
                     .filter(member -> Succession.takes(member, stray, situation))
                     .max(TakeoverRule.BY_DATA);
             Optional<WaitsUntil> obstacle = heir.isEmpty()
@@ -58,12 +59,12 @@ public final class MisplacedPrimaryRule implements Rule.Repair {
                     obstacle);
             if (heir.isPresent() && obstacle.isEmpty() && !FailedHandovers.mustWait(stray, situation, draft)) {
                 draft.disrupt(new ValkeyAction.Failover(
-                        heir.get().name(), heir.get().liveId(), stray.liveId(), ValkeyAction.Failover.Mode.GRACEFUL));
+                        heir.get().name(), heir.get().id(), stray.id(), ValkeyAction.Failover.Mode.GRACEFUL));
             }
         }
     }
 
-    private static Optional<WaitsUntil> obstacle(Member stray, Situation situation, Draft draft) {
+    private static Optional<WaitsUntil> obstacle(LiveMember stray, Situation situation, Draft draft) {
         return ViewAgreement.slotsObstacle(stray, situation)
                 .or(situation::obstacle)
                 .or(() -> draft.beginsMove() ? waitsUntil(Situation.NO_MOVES) : Optional.empty());

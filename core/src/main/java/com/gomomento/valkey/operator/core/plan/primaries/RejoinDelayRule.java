@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.NodeTimeout;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -40,7 +41,7 @@ public final class RejoinDelayRule implements Rule.Repair {
                 ? MOST_SHARDS
                 : situation.shards().size() / 2;
         room -= situation.live().stream().filter(RejoinDelay.SHORT::isOf).count();
-        for (Member member : situation.live()) {
+        for (LiveMember member : situation.live()) {
             boolean isShort = RejoinDelay.SHORT.isOf(member);
             if (!waitsInVain(member, situation)) {
                 change(member, RejoinDelay.SHORT, RejoinDelay.USUAL, draft);
@@ -54,13 +55,13 @@ public final class RejoinDelayRule implements Rule.Repair {
         }
     }
 
-    private static void change(Member member, RejoinDelay from, RejoinDelay to, Draft draft) {
+    private static void change(LiveMember member, RejoinDelay from, RejoinDelay to, Draft draft) {
         if (from.isOf(member)) {
-            draft.act(new ValkeyAction.SetDirectives(member.name(), member.liveId(), to.directives()));
+            draft.act(new ValkeyAction.SetDirectives(member.name(), member.id(), to.directives()));
         }
     }
 
-    private static boolean waitsInVain(Member primary, Situation situation) {
+    private static boolean waitsInVain(LiveMember primary, Situation situation) {
         return !primary.serves()
                 && primary.ownsSlots()
                 && !situation.spec().isStandalone()
@@ -77,7 +78,7 @@ public final class RejoinDelayRule implements Rule.Repair {
                 && situation.shardOf(primary).owner().filter(primary::is).isPresent();
     }
 
-    private static boolean isSmallAndFast(Member primary, Situation situation) {
+    private static boolean isSmallAndFast(LiveMember primary, Situation situation) {
         return situation.hasBeenActive()
                 && situation.spec().failover().isFast()
                 && Math.max(
@@ -86,7 +87,7 @@ public final class RejoinDelayRule implements Rule.Repair {
                         <= MOST_SHARDS;
     }
 
-    private static boolean knowsAllOwners(Member primary, Situation situation) {
+    private static boolean knowsAllOwners(LiveMember primary, Situation situation) {
         List<MemberBelief> voters = Succession.voters(primary);
         return voters.stream().mapToInt(line -> line.slots().size()).sum() == SlotSet.COUNT
                 && voters.stream()

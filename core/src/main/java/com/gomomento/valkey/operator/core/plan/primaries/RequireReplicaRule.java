@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.RequiredReplica;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -34,11 +35,11 @@ public final class RequireReplicaRule implements Rule.Repair {
         if (situation.spec().paused()) {
             return;
         }
-        for (Member member : situation.live()) {
+        for (LiveMember member : situation.live()) {
             if (member.pod().filter(pod -> isLeftToOperator(pod, situation)).isEmpty()) {
                 continue;
             }
-            Reachable server = member.answer().orElseThrow();
+            Reachable server = member.report();
             if (isInTheWay(member, situation, draft)) {
                 if (RequiredReplica.isOn(server)) {
                     draft.act(RequiredReplica.lift(member.name(), server.id()));
@@ -55,11 +56,11 @@ public final class RequireReplicaRule implements Rule.Repair {
     }
 
     /** A replica that does not answer is no reason. The operator may be cut off together with the primary. */
-    private static boolean isInTheWay(Member member, Situation situation, Draft draft) {
-        if (!member.ownsSlots() || !RequiredReplica.suits(member.answer().orElseThrow())) {
+    private static boolean isInTheWay(LiveMember member, Situation situation, Draft draft) {
+        if (!member.ownsSlots() || !RequiredReplica.suits(member.report())) {
             return true;
         }
-        List<Member> replicas = replicasInSync(member, situation);
+        List<LiveMember> replicas = replicasInSync(member, situation);
         boolean losesLast = replicas.stream().anyMatch(replica -> isDeleted(replica, draft))
                 && replicas.stream().noneMatch(replica -> stays(replica, situation, draft));
         return losesLast || handsOver(replicas, situation, draft);
@@ -69,15 +70,15 @@ public final class RequireReplicaRule implements Rule.Repair {
      * The promoted replica closes its link before the old primary hears of the promotion. In between, the old primary would refuse the writes
      * that it otherwise holds back and redirects. A standalone primary ends before its replica is promoted.
      */
-    private static boolean handsOver(List<Member> replicas, Situation situation, Draft draft) {
+    private static boolean handsOver(List<LiveMember> replicas, Situation situation, Draft draft) {
         return !situation.spec().isStandalone()
                 && replicas.stream()
                         .anyMatch(replica ->
                                 draft.promoted().contains(replica.name()) || Succession.takesOver(replica, situation));
     }
 
-    private static boolean canRequire(Member primary, Situation situation, Draft draft) {
-        Reachable server = primary.answer().orElseThrow();
+    private static boolean canRequire(LiveMember primary, Situation situation, Draft draft) {
+        Reachable server = primary.report();
         // A primary of a larger cluster knows few others while they start.
         boolean knowsAllShards = server.view().voters().stream()
                         .mapToInt(line -> line.slots().size())
@@ -91,7 +92,7 @@ public final class RequireReplicaRule implements Rule.Repair {
                 && replicasInSync(primary, situation).stream().anyMatch(replica -> stays(replica, situation, draft));
     }
 
-    private static List<Member> replicasInSync(Member primary, Situation situation) {
+    private static List<LiveMember> replicasInSync(Member primary, Situation situation) {
         return situation.live().stream()
                 .filter(member -> member.inSyncWith(primary))
                 .toList();

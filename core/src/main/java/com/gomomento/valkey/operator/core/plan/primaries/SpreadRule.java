@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.primaries;
 
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -47,19 +48,19 @@ public final class SpreadRule implements Rule.Change {
                                 handOver(step.owner(), step.heir(), crowded.primariesOn(fullest), situation, draft)));
     }
 
-    private static void handOver(Member owner, Member heir, String why, Situation situation, Draft draft) {
+    private static void handOver(LiveMember owner, LiveMember heir, String why, Situation situation, Draft draft) {
         Optional<WaitsUntil> obstacle = Succession.obstacle(heir, owner, situation);
         draft.because(
                 Reason.Kind.PROGRESS,
                 why + "; pod " + heir.name() + " becomes the primary in place of " + owner.name(),
                 obstacle);
         if (obstacle.isEmpty() && !FailedHandovers.mustWait(owner, situation, draft)) {
-            draft.disrupt(new ValkeyAction.Failover(
-                    heir.name(), heir.liveId(), owner.liveId(), ValkeyAction.Failover.Mode.SPREAD));
+            draft.disrupt(
+                    new ValkeyAction.Failover(heir.name(), heir.id(), owner.id(), ValkeyAction.Failover.Mode.SPREAD));
         }
     }
 
-    private record Step(Member owner, Member heir) {}
+    private record Step(LiveMember owner, LiveMember heir) {}
 
     /**
      * Returns the next planned failover. If the replicas of the fullest Kubernetes node's shards are on full Kubernetes nodes, too, a
@@ -71,12 +72,12 @@ public final class SpreadRule implements Rule.Change {
         while (!machines.isEmpty()) {
             String from = machines.remove();
             for (Shard shard : situation.shards().values()) {
-                Optional<Member> owner = shard.owner()
+                Optional<LiveMember> owner = shard.owner()
                         .filter(member -> member.machine().filter(from::equals).isPresent());
                 if (owner.isEmpty()) {
                     continue;
                 }
-                for (Member heir : shard.live().stream()
+                for (LiveMember heir : shard.live().stream()
                         .filter(member -> !member.is(owner.get())
                                 && Succession.unfitness(member, owner.get(), situation)
                                         .isEmpty())

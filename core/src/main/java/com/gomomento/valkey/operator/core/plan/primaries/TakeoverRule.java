@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -44,8 +45,7 @@ public final class TakeoverRule implements Rule.Repair {
     /** How long to wait for a silent sibling, which may have more data. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    static final Comparator<Member> BY_DATA =
-            Replicas.byData(Member::name, member -> member.answer().orElseThrow());
+    static final Comparator<LiveMember> BY_DATA = Replicas.byData(Member::name, LiveMember::report);
 
     /** An election that began at the last moment is over after this time. */
     private static final Duration MARGIN = Duration.ofSeconds(10);
@@ -67,7 +67,7 @@ public final class TakeoverRule implements Rule.Repair {
                     || draft.volumes().recovers(shard.id())) {
                 continue;
             }
-            List<Member> followers = Succession.followers(shard, situation);
+            List<LiveMember> followers = Succession.followers(shard, situation);
             if (followers.isEmpty()) {
                 freeOrphan(shard, situation, draft);
             } else {
@@ -81,7 +81,7 @@ public final class TakeoverRule implements Rule.Repair {
      * without one.
      */
     private static void freeOrphan(Shard shard, Situation situation, Draft draft) {
-        Optional<Member> orphan = shard.live().stream()
+        Optional<LiveMember> orphan = shard.live().stream()
                 .filter(member -> member.follows()
                         .filter(id -> situation.believedSlots(id).isEmpty()
                                 && !Succession.isLive(id, situation)
@@ -93,23 +93,23 @@ public final class TakeoverRule implements Rule.Repair {
         if (orphan.isEmpty() || betterMayReturn(shard, Instant.MIN, situation)) {
             return;
         }
-        Member member = orphan.get();
+        LiveMember member = orphan.get();
         draft.because(
                 Reason.Kind.PROGRESS,
                 member.name() + " replicates from a dead primary without slots; it becomes the primary of shard "
                         + shard.id().index());
         draft.act(new ValkeyAction.Failover(
-                member.name(), member.liveId(), member.follows().orElseThrow(), ValkeyAction.Failover.Mode.TAKEOVER));
+                member.name(), member.id(), member.follows().orElseThrow(), ValkeyAction.Failover.Mode.TAKEOVER));
     }
 
-    private static void decide(Shard shard, List<Member> followers, Situation situation, Draft draft) {
+    private static void decide(Shard shard, List<LiveMember> followers, Situation situation, Draft draft) {
         // Suppose that a primary was outvoted behind a network partition, and went on taking writes there. It returns
         // as a replica, and its successor dies before the full sync is over. Its offset may be the highest, but it
         // counts the writes of another history. If the offset alone decided, this server would take over, and the other
         // replicas would drop everything that the successor has written.
-        Member best = followers.stream()
+        LiveMember best = followers.stream()
                 .max(Comparator.comparing(
-                                (Member member) -> hasOwnHistory(member, followers, situation),
+                                (LiveMember member) -> hasOwnHistory(member, followers, situation),
                                 Comparator.reverseOrder())
                         .thenComparing(BY_DATA))
                 .orElseThrow();
@@ -178,21 +178,20 @@ public final class TakeoverRule implements Rule.Repair {
             draft.wakeWhenNoticed();
         } else if (!SmallerSide.holdsTakeover(situation, draft)) {
             draft.because(Reason.Kind.UNSERVED, withoutPrimary + "; replica " + best.name() + " takes over");
-            draft.act(new ValkeyAction.Failover(
-                    best.name(), best.liveId(), primary, ValkeyAction.Failover.Mode.TAKEOVER));
+            draft.act(new ValkeyAction.Failover(best.name(), best.id(), primary, ValkeyAction.Failover.Mode.TAKEOVER));
         }
     }
 
     /** On a lost Kubernetes node, an overdue ping is enough. A server that has seen no majority for 5 s refuses clients for 5 s more. */
-    private static boolean hasNoticed(Member replica, NodeId primary, Situation situation) {
-        Reachable answer = replica.answer().orElseThrow();
+    private static boolean hasNoticed(LiveMember replica, NodeId primary, Situation situation) {
+        Reachable answer = replica.report();
         return UnreachablePrimary.isOnLostNode(primary, situation)
                 ? Guards.misses(answer, primary)
                 : Guards.abandoned(answer, primary);
     }
 
     /** True for a former primary that has never been in sync as a replica, if another replica was in sync until recently. */
-    private static boolean hasOwnHistory(Member member, List<Member> followers, Situation situation) {
+    private static boolean hasOwnHistory(Member member, List<LiveMember> followers, Situation situation) {
         return !situation.spec().isStandalone()
                 && !member.wasInSync()
                 && followers.stream().anyMatch(other -> other.wasInSync() && !stale(other, situation));
@@ -202,11 +201,10 @@ public final class TakeoverRule implements Rule.Repair {
      * Returns a sibling that neither the operator nor the replica reaches, although its kubelet does. The two may be the ones that are cut off.
      * Then the sibling has all writes since, and may even have been elected.
      */
-    private static Optional<Member> siblingBeyondACut(Shard shard, Member replica) {
+    private static Optional<Member> siblingBeyondACut(Shard shard, LiveMember replica) {
         return shard.members().stream()
                 .filter(member -> member.silent() && !member.loads() && member.vouchedFor())
-                .filter(member -> Guards.dead(
-                        replica.answer().orElseThrow(), member.nodeId().orElseThrow()))
+                .filter(member -> Guards.dead(replica.report(), member.nodeId().orElseThrow()))
                 .findFirst();
     }
 
@@ -229,7 +227,7 @@ public final class TakeoverRule implements Rule.Repair {
     }
 
     /** True if the primaries that may be alive are a majority in the replica's view. */
-    private static boolean electable(Member replica, Situation situation) {
+    private static boolean electable(LiveMember replica, Situation situation) {
         List<MemberBelief> voters = Succession.voters(replica);
         long alive = voters.stream()
                 .filter(line -> mayBeAlive(line.id(), replica, situation)

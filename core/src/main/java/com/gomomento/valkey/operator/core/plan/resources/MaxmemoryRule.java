@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -37,7 +38,7 @@ public final class MaxmemoryRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        List<Member> following = situation.live().stream()
+        List<LiveMember> following = situation.live().stream()
                 .filter(member -> ShardMemory.follows(member, situation))
                 .toList();
         if (following.isEmpty()) {
@@ -45,7 +46,7 @@ public final class MaxmemoryRule implements Rule.Repair {
         }
         boolean mayShrink = situation.basis() == Situation.Basis.DECLARED
                 && MemoryFit.lack(situation).isEmpty();
-        for (Member member : following) {
+        for (LiveMember member : following) {
             long allowed = ShardMemory.maxmemory(member, situation);
             long ofSpec = ServerConfig.maxmemory(situation.spec().resolved());
             Optional<PodLimits> limits = ShardMemory.limits(member, situation);
@@ -62,7 +63,7 @@ public final class MaxmemoryRule implements Rule.Repair {
         }
     }
 
-    private static void set(Member member, long own, long wanted, Situation situation, Draft draft) {
+    private static void set(LiveMember member, long own, long wanted, Situation situation, Draft draft) {
         PodView pod = member.pod().orElseThrow();
         Shard shard = situation.shardOf(member);
         long present = ShardMemory.present(member);

@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.SizeNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -30,7 +31,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Brings one running pod to another size, a step in each plan. */
-record MemberSize(Member member, PodView pod, Sizing sizing, Situation situation, Draft draft) {
+record MemberSize(LiveMember member, PodView pod, Sizing sizing, Situation situation, Draft draft) {
 
     /** The millicores that a source gets during a full sync. A faster sync needs less memory. */
     private static final long CPU_FOR_COPIES = 1000;
@@ -113,7 +114,7 @@ record MemberSize(Member member, PodView pod, Sizing sizing, Situation situation
         Limits limits = ServerConfig.limits(wanted.cpu(), wanted.memory());
         ClusterSpec spec = situation.inputs().templates().specOf(pod.shard());
         long maxmemory = ServerConfig.maxmemory(spec);
-        long most = member.answer().orElseThrow().memory().maxBytes();
+        long most = member.report().memory().maxBytes();
         Optional<Member> smaller = maxmemory > most ? smallerReplica(limits) : Optional.empty();
         if (maxmemory < most) {
             draft.waitUntil(member.name() + " has the maxmemory of the spec");
@@ -152,7 +153,7 @@ record MemberSize(Member member, PodView pod, Sizing sizing, Situation situation
     /** A replica holds all that its primary has, so the kernel would end it. Where others set the limits, MaxmemoryRule prevents that. */
     private Optional<Member> smallerReplica(Limits limits) {
         // No replica is replaced while slots are open, and their keys may need the room.
-        boolean hasOpenSlots = !member.self().orElseThrow().openSlots().isEmpty();
+        boolean hasOpenSlots = !member.self().openSlots().isEmpty();
         if (!member.ownsSlots() || hasOpenSlots || ShardMemory.follows(member, situation)) {
             return Optional.empty();
         }
@@ -180,7 +181,7 @@ record MemberSize(Member member, PodView pod, Sizing sizing, Situation situation
     }
 
     /** Asks for a size, unless something has to come first. Returns that. */
-    static Optional<WaitsUntil> resize(Member member, ResizePod resize, Draft draft) {
+    static Optional<WaitsUntil> resize(LiveMember member, ResizePod resize, Draft draft) {
         Sizing sizing = member.pod().flatMap(PodView::sizing).orElseThrow();
         Limits limits = ServerConfig.limits(resize.cpu(), resize.memory());
         if (sizing.asked().equals(limits)) {
@@ -195,9 +196,9 @@ record MemberSize(Member member, PodView pod, Sizing sizing, Situation situation
     }
 
     /** Lets a server use this many bytes for data. */
-    static void setMaxmemory(Member member, long bytes, Draft draft) {
+    static void setMaxmemory(LiveMember member, long bytes, Draft draft) {
         draft.act(new ValkeyAction.SetDirectives(
-                member.name(), member.liveId(), new TreeMap<>(Map.of("maxmemory", Long.toString(bytes)))));
+                member.name(), member.id(), new TreeMap<>(Map.of("maxmemory", Long.toString(bytes)))));
     }
 
     /** Notes on a pod how much memory the operator asks for, and what the pod has of its own; 0 if there is nothing to take back. */

@@ -7,7 +7,7 @@ import com.gomomento.valkey.operator.core.observe.PodView.Sizing;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.note.SizeNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
@@ -21,7 +21,7 @@ import com.gomomento.valkey.operator.core.port.Journal;
  * takes CPU or memory away, the operator sets it back once, and after that accepts it. More than the spec says stays: a person may have
  * saved the server with it.
  */
-record OwnSize(Member member, PodView pod, Sizing sizing, PodLimits limits, Situation situation, Draft draft) {
+record OwnSize(LiveMember member, PodView pod, Sizing sizing, PodLimits limits, Situation situation, Draft draft) {
 
     /** A resize that a webhook denies is given up after this many refusals in a row, which take about a minute. */
     private static final int DENIALS = 10;

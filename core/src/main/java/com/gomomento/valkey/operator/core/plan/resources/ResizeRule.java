@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.SizeNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -49,7 +50,7 @@ public final class ResizeRule implements Rule.Repair {
             return;
         }
         boolean declared = situation.basis() == Situation.Basis.DECLARED;
-        List<Member> changing = declared
+        List<LiveMember> changing = declared
                 ? situation.live().stream()
                         .filter(member -> InPlaceResize.applies(member, situation))
                         .toList()
@@ -65,7 +66,7 @@ public final class ResizeRule implements Rule.Repair {
         }
         boolean fits = declared && lack.isEmpty();
         Set<NodeName> backedUp = BackupSources.sources(situation);
-        for (Member member : situation.live()) {
+        for (LiveMember member : situation.live()) {
             Optional<PodView> pod = member.pod().filter(view -> !view.terminating());
             if (pod.isEmpty()
                     && FullSyncMemory.isCopied(member, situation)
@@ -86,9 +87,9 @@ public final class ResizeRule implements Rule.Repair {
      *
      * @return false if there was nothing to do
      */
-    private static boolean setsMaxmemory(Member member, PodView pod, Situation situation, Draft draft) {
+    private static boolean setsMaxmemory(LiveMember member, PodView pod, Situation situation, Draft draft) {
         long wanted = ServerConfig.maxmemory(situation.inputs().templates().specOf(pod.shard()));
-        long most = member.answer().orElseThrow().memory().maxBytes();
+        long most = member.report().memory().maxBytes();
         OptionalLong limit = FullSyncMemory.limit(member);
         boolean noted = FullSyncMemory.noted(pod) > 0;
         boolean changes = situation.inputs().hasCurrentTemplate(member) ? noted && most != wanted : most > wanted;
@@ -108,13 +109,13 @@ public final class ResizeRule implements Rule.Repair {
     }
 
     /** True if MaxmemoryRule decides a member's {@code maxmemory}. */
-    private static boolean isLeftToLimits(Member member, Situation situation) {
+    private static boolean isLeftToLimits(LiveMember member, Situation situation) {
         return ShardMemory.follows(member, situation)
                 && ShardMemory.limits(member, situation).isPresent();
     }
 
     private static void resize(
-            Member member, PodView pod, boolean changes, boolean backedUp, Situation situation, Draft draft) {
+            LiveMember member, PodView pod, boolean changes, boolean backedUp, Situation situation, Draft draft) {
         boolean copied = FullSyncMemory.isCopied(member, situation) || draft.isCopySource(member);
         // A server has one child process at a time, and a full sync needs more than a rewrite.
         boolean forks = copied || Rewrites.isDue(member);
@@ -175,7 +176,7 @@ public final class ResizeRule implements Rule.Repair {
     }
 
     /** True if the spec would take away memory that a running backup has counted on. */
-    private static boolean isTooSmallForSnapshot(Member source, PodView pod, Situation situation) {
+    private static boolean isTooSmallForSnapshot(LiveMember source, PodView pod, Situation situation) {
         long wanted = InPlaceResize.wanted(pod, situation).memoryBytes();
         return BackupSources.mover(situation).isPresent()
                 && wanted < pod.sizing().orElseThrow().asked().memoryBytes()
@@ -183,10 +184,10 @@ public final class ResizeRule implements Rule.Repair {
     }
 
     /** While the spec is in doubt, a server may keep the lower {@code maxmemory} of that spec. Only the pod's note tells that the operator has set it. */
-    private static boolean awaitsItsMaxmemory(Member member, Situation situation) {
+    private static boolean awaitsItsMaxmemory(LiveMember member, Situation situation) {
         return situation.basis() != Situation.Basis.DECLARED
                 && FullSyncMemory.noted(member.pod().orElseThrow()) > 0
-                && member.answer().orElseThrow().memory().maxBytes()
+                && member.report().memory().maxBytes()
                         < ShardMemory.limits(member, situation).orElseThrow().maxmemoryAsMade();
     }
 

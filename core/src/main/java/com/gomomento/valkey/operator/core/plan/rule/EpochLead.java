@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Ledger.EpochFloor;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.BumpEpoch;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
@@ -57,13 +58,12 @@ public final class EpochLead {
         if (floor.isEmpty()) {
             return false;
         }
-        List<Member> turn = turn(floor.get().epoch(), situation);
+        List<LiveMember> turn = turn(floor.get().epoch(), situation);
         if (turn.isEmpty()) {
             return false;
         }
-        for (Member member : turn) {
-            Action bump =
-                    new BumpEpoch(member.name(), member.liveId(), floor.get().epoch());
+        for (LiveMember member : turn) {
+            Action bump = new BumpEpoch(member.name(), member.id(), floor.get().epoch());
             if (!draft.actions().contains(bump)) {
                 draft.act(bump);
             }
@@ -100,7 +100,7 @@ public final class EpochLead {
                 : Optional.empty();
     }
 
-    private static List<Member> owners(Situation situation) {
+    private static List<LiveMember> owners(Situation situation) {
         return situation.shards().values().stream()
                 .flatMap(shard -> shard.owner().stream())
                 .toList();
@@ -115,24 +115,24 @@ public final class EpochLead {
     }
 
     /** Returns the members that raise their epochs now; none if all is done that can be done. */
-    private static List<Member> turn(long floor, Situation situation) {
+    private static List<LiveMember> turn(long floor, Situation situation) {
         // A takeover picks the epoch after the highest that its replica has heard of.
-        List<Member> heirs = situation.shards().values().stream()
+        List<LiveMember> heirs = situation.shards().values().stream()
                 .flatMap(shard -> Succession.followers(shard, situation).stream())
                 .toList();
-        List<Member> low = owners(situation).stream()
+        List<LiveMember> low = owners(situation).stream()
                 .filter(owner -> epoch(owner) < floor && !mayEndOnItsVolume(owner, situation))
                 .toList();
         if (low.isEmpty() && heirs.stream().allMatch(heir -> heard(heir) >= floor)) {
             return List.of();
         }
-        List<Member> behind =
+        List<LiveMember> behind =
                 low.stream().filter(owner -> epoch(owner) < heard(owner)).toList();
         if (!behind.isEmpty()) {
             return behind;
         }
         // A server with the highest epoch keeps it, so another one has to pass it first.
-        List<Member> partners = situation.live().stream()
+        List<LiveMember> partners = situation.live().stream()
                 .filter(member -> !member.ownsSlots() && hasPeer(member, situation))
                 .toList();
         if (partners.isEmpty()) {
@@ -144,19 +144,19 @@ public final class EpochLead {
         return List.of(partners.get(Math.floorMod(count, partners.size())));
     }
 
-    private static boolean hasPeer(Member member, Situation situation) {
+    private static boolean hasPeer(LiveMember member, Situation situation) {
         return situation.live().stream()
                 .anyMatch(other -> !other.is(member)
-                        && member.answer().orElseThrow().view().knows(other.liveId())
-                        && !Guards.dead(member.answer().orElseThrow(), other.liveId()));
+                        && member.report().view().knows(other.id())
+                        && !Guards.dead(member.report(), other.id()));
     }
 
-    private static long epoch(Member owner) {
-        return owner.self().orElseThrow().epoch().value();
+    private static long epoch(LiveMember owner) {
+        return owner.self().epoch().value();
     }
 
-    private static long heard(Member member) {
-        return member.answer().orElseThrow().currentEpoch();
+    private static long heard(LiveMember member) {
+        return member.report().currentEpoch();
     }
 
     /** True if a member does not answer, and no kubelet has seen it end. A pod that was deleted by force may still run. */

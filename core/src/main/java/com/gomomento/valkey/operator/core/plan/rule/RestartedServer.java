@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.rule;
 
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -16,7 +17,7 @@ public final class RestartedServer {
     private RestartedServer() {}
 
     /** Returns a full member with a volume that is neither primary nor replica any more. */
-    public static Optional<Member> find(Situation situation) {
+    public static Optional<LiveMember> find(Situation situation) {
         if (!situation.spec().isStandalone() || Filling.of(situation).isPresent()) {
             return Optional.empty();
         }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.rule;
 
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
@@ -39,18 +40,18 @@ public final class SmallerSide {
     }
 
     /** With {@code cluster-require-full-coverage}, a primary of the majority refuses clients, too, as long as any slot is lost. */
-    private static boolean isInMinority(Member primary, Situation situation) {
+    private static boolean isInMinority(LiveMember primary, Situation situation) {
         boolean needsAllSlots = situation.spec().writeConditions().needAllSlots();
         return !primary.serves() && !(needsAllSlots && Succession.reachesMajority(primary));
     }
 
     /** A pod on a lost Kubernetes node is still called Ready, but its kubelet is silent. {@link EpochLead} outranks it if it was elected. */
-    private static boolean isCutOffFrom(Member primary, Member replica) {
+    private static boolean isCutOffFrom(LiveMember primary, Member replica) {
         return replica.silent()
                 && replica.vouchedFor()
                 && !replica.isOnLostNode()
                 && !replica.hangs()
                 && !replica.loads()
-                && Guards.dead(primary.answer().orElseThrow(), replica.nodeId().orElseThrow());
+                && Guards.dead(primary.report(), replica.nodeId().orElseThrow());
     }
 }

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.time.Duration;
 import java.util.List;
@@ -87,7 +88,7 @@ public final class BackupSources {
     }
 
     /** Returns the member to read of a shard. It is a replica if there is one, because clients would notice the fork of a primary. */
-    public static Optional<Member> source(Shard shard) {
+    public static Optional<LiveMember> source(Shard shard) {
         return replicas(shard).stream()
                 .filter(replica -> shard.replaced().stream().noneMatch(replica::is))
                 .findFirst()
@@ -95,7 +96,7 @@ public final class BackupSources {
     }
 
     /** Returns the members that are in sync with the shard's primary. */
-    public static List<Member> replicas(Shard shard) {
+    public static List<LiveMember> replicas(Shard shard) {
         return shard.live().stream()
                 .filter(member -> shard.owner().filter(member::inSyncWith).isPresent() && !member.outlivesPod())
                 .toList();

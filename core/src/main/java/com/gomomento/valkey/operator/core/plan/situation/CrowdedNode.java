@@ -88,7 +88,7 @@ public final class CrowdedNode {
                 + machines(shard.live().stream()).first();
     }
 
-    private static SortedSet<String> machines(Stream<Member> members) {
+    private static SortedSet<String> machines(Stream<? extends Member> members) {
         return members.flatMap(member -> member.machine().stream()).collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
 import com.gomomento.valkey.operator.core.volume.Storage;
@@ -21,13 +22,13 @@ public final class FreeDiskSpace {
     private FreeDiskSpace() {}
 
     /** Returns what a live member waits for before it syncs each write and gets this many more bytes. */
-    public static Optional<WaitsUntil> obstacle(Member member, long moreBytes, Situation situation) {
+    public static Optional<WaitsUntil> obstacle(LiveMember member, long moreBytes, Situation situation) {
         boolean lacksRoom = isFailing(member, situation) || rewriteMayNotFit(member, moreBytes, situation);
         return lacksRoom ? awaitedRoom(member, situation) : Optional.empty();
     }
 
     /** Returns what a live replica waits for before it becomes the primary as planned. It must not be worse off than the primary. */
-    public static Optional<WaitsUntil> obstacleToLead(Member heir, Member owner, Situation situation) {
+    public static Optional<WaitsUntil> obstacleToLead(LiveMember heir, LiveMember owner, Situation situation) {
         boolean worseOff = isUnfitToLead(heir, situation) && !isUnfitToLead(owner, situation);
         return worseOff ? awaitedRoom(heir, situation) : Optional.empty();
     }
@@ -39,8 +40,7 @@ public final class FreeDiskSpace {
                 .flatMap(owner -> owner.appendOnlyFile()
                         // Keys may have been deleted since the last rewrite.
                         .map(file -> Math.min(
-                                file.baseBytes(),
-                                owner.answer().orElseThrow().memory().usedBytes()))
+                                file.baseBytes(), owner.report().memory().usedBytes()))
                         .flatMap(data -> storage.filter(
                                 wanted -> wanted.bytes() < capacity(owner, situation) && exceeds(data, wanted.bytes())))
                         .map(wanted -> new WaitsUntil("a new volume has room for the data of shard "
@@ -72,13 +72,13 @@ public final class FreeDiskSpace {
     }
 
     /** True if the next rewrite may not fit on a member's volume, once the server has got this many more bytes. */
-    public static boolean rewriteMayNotFit(Member member, long moreBytes, Situation situation) {
+    public static boolean rewriteMayNotFit(LiveMember member, long moreBytes, Situation situation) {
         return member.appendOnlyFile()
                 .filter(file -> exceeds(Rewrites.peakBytes(member, file) + moreBytes, capacity(member, situation)))
                 .isPresent();
     }
 
-    private static boolean isUnfitToLead(Member member, Situation situation) {
+    private static boolean isUnfitToLead(LiveMember member, Situation situation) {
         return isFailing(member, situation)
                 || (Rewrites.isDue(member) && rewriteMayNotFit(member, 0, situation))
                 || member.appendOnlyFile()

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
 import java.util.Optional;
@@ -30,12 +31,12 @@ public final class FullSyncMemory {
     private FullSyncMemory() {}
 
     /** True if a member may run out of memory while it is copied, as far as is known. */
-    public static boolean isLacking(Member source, Situation situation) {
+    public static boolean isLacking(LiveMember source, Situation situation) {
         return isLackingToMove(held(source), source, situation);
     }
 
     /** True if a member has enough memory to be copied even under a higher load. */
-    public static boolean isAmple(Member source, Situation situation) {
+    public static boolean isAmple(LiveMember source, Situation situation) {
         return !lacks(generous(needed(source, situation), source), source, situation);
     }
 
@@ -45,30 +46,30 @@ public final class FullSyncMemory {
     }
 
     /** True if a primary may run out of memory while this much of its data moves to another shard. */
-    public static boolean isLackingToMove(long bytes, Member source, Situation situation) {
+    public static boolean isLackingToMove(long bytes, LiveMember source, Situation situation) {
         OptionalLong limit = limit(source, situation);
         return limit.isPresent() && needed(bytes, source, situation) > limit.getAsLong();
     }
 
-    private static long needed(long copiedBytes, Member source, Situation situation) {
+    private static long needed(long copiedBytes, LiveMember source, Situation situation) {
         return neededFor(MemoryBudget.copySeconds(copiedBytes, cpu(source, situation)), source, situation);
     }
 
     /** Returns the memory in bytes that the container of a live member may need while a backup reads it. */
-    public static long neededForBackup(Member source, Situation situation) {
+    public static long neededForBackup(LiveMember source, Situation situation) {
         return neededFor(
                 Math.max(seconds(source, situation), (double) held(source) / UPLOADED_A_SECOND), source, situation);
     }
 
     /** Returns the memory in bytes that the container of a live member may need while it rewrites its append-only file. No writes wait in a buffer then. */
-    public static long neededForRewrite(Member server, Situation situation) {
+    public static long neededForRewrite(LiveMember server, Situation situation) {
         double seconds = seconds(server, situation);
         return neededFor(seconds, server, situation)
-                - (long) (seconds * server.answer().orElseThrow().load().bytesPerSecond());
+                - (long) (seconds * server.report().load().bytesPerSecond());
     }
 
-    private static long neededFor(double seconds, Member source, Situation situation) {
-        Reachable answer = source.answer().orElseThrow();
+    private static long neededFor(double seconds, LiveMember source, Situation situation) {
+        Reachable answer = source.report();
         long written = (long) (seconds * answer.load().bytesPerSecond());
         // A server that is not full yet also keeps what is written.
         return Math.min(free(answer) - growthUntilFork(answer), written)
@@ -80,17 +81,17 @@ public final class FullSyncMemory {
     }
 
     /** Returns the memory in bytes that the container of a live member may need while the member is copied. */
-    public static long needed(Member source, Situation situation) {
+    public static long needed(LiveMember source, Situation situation) {
         return needed(held(source), source, situation);
     }
 
     /** Returns how many seconds a full sync from a live member should take. */
-    static double seconds(Member source, Situation situation) {
+    static double seconds(LiveMember source, Situation situation) {
         return MemoryBudget.copySeconds(held(source), cpu(source, situation));
     }
 
-    private static long held(Member source) {
-        return MemoryBudget.held(residentAtFork(source.answer().orElseThrow()));
+    private static long held(LiveMember source) {
+        return MemoryBudget.held(residentAtFork(source.report()));
     }
 
     private static long residentAtFork(Reachable answer) {
@@ -106,8 +107,8 @@ public final class FullSyncMemory {
     }
 
     /** Returns the memory in bytes to ask for: twice as much beyond what the member holds now, because load may grow. */
-    public static long generous(long needed, Member source) {
-        long held = source.answer().orElseThrow().memory().residentBytes();
+    public static long generous(long needed, LiveMember source) {
+        long held = source.report().memory().residentBytes();
         return needed + Math.max(0, needed - held);
     }
 
@@ -153,29 +154,30 @@ public final class FullSyncMemory {
      * Returns the thousandths of a CPU that a copy gets: what clients leave, but half of the container's at least. It is a whole CPU if
      * neither Kubernetes nor the pod's note says how much the container has.
      */
-    private static long cpu(Member member, Situation situation) {
+    private static long cpu(LiveMember member, Situation situation) {
         long all = limits(member, situation)
                 .map(PodView.Limits::cpuMillis)
                 .filter(millis -> millis > 0)
                 .orElse(1000L);
-        long taken = member.answer().orElseThrow().load().commandsPerSecond() / COMMANDS_A_MILLI_CPU;
+        long taken = member.report().load().commandsPerSecond() / COMMANDS_A_MILLI_CPU;
         return Math.max(all - taken, (all + 1) / 2);
     }
 
     /** True if a full sync from this member is under way or about to begin: some other member of its shard lacks the data. */
-    public static boolean isCopied(Member source, Situation situation) {
+    public static boolean isCopied(LiveMember source, Situation situation) {
         return source.ownsSlots()
-                && (situation.cluster().moving().contains(source.liveId())
+                && (situation.cluster().moving().contains(source.id())
                         || situation.shardOf(source).standing().stream()
                                 .anyMatch(mate -> !mate.is(source)
-                                        && (!mate.inSyncWith(source) || isBehind(mate, source))
+                                        && (!(mate instanceof LiveMember replica && replica.inSyncWith(source))
+                                                || isBehind(replica, source))
                                         && !mate.outlivesPod()
                                         && !situation.blocked(mate)));
     }
 
     /** True if a replica has yet to receive much of what was written during its copy. It waits in the source's memory. */
-    private static boolean isBehind(Member replica, Member source) {
-        return replica.answer().orElseThrow().offset().bytes() + MUCH
-                < source.answer().orElseThrow().offset().bytes();
+    private static boolean isBehind(LiveMember replica, LiveMember source) {
+        return replica.report().offset().bytes() + MUCH
+                < source.report().offset().bytes();
     }
 }

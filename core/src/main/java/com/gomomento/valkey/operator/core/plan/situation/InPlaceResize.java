@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.observe.PodView.Sizing;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
@@ -26,21 +27,21 @@ public final class InPlaceResize {
 
     /** Returns why a member that differs only in CPU and memory can't get them in place, in Kubernetes' words. */
     public static Optional<String> refusal(Member member, Situation situation) {
-        if (member.pod().isEmpty() || !differsInSizeOnly(member, situation)) {
+        if (!(member instanceof LiveMember live) || !differsInSizeOnly(live, situation)) {
             return Optional.empty();
         }
-        PodView pod = member.pod().get();
+        PodView pod = live.pod().orElseThrow();
         // The last step of a resize notes the new size on the pod.
         return UnwritablePods.refusal(pod.name(), situation.ledger())
                 .or(() -> refusal(pod, situation))
-                .or(() -> keepsMemory(member, pod, situation))
+                .or(() -> keepsMemory(live, pod, situation))
                 .or(() -> hasMore(pod, situation));
     }
 
     /** Returns a refusal if the process stays too large after evictions. Fragmentation keeps most of the memory of the removed keys in use. */
-    private static Optional<String> keepsMemory(Member member, PodView pod, Situation situation) {
+    private static Optional<String> keepsMemory(LiveMember member, PodView pod, Situation situation) {
         ClusterSpec spec = situation.inputs().templates().specOf(pod.shard());
-        MemoryUse memory = member.answer().orElseThrow().memory();
+        MemoryUse memory = member.report().memory();
         boolean evicted = memory.maxBytes() <= ServerConfig.maxmemory(spec) && memory.usedBytes() <= memory.maxBytes();
         return evicted && !MemoryFit.fitsInto(member, spec.server().resources().memoryBytes())
                 ? Optional.of("its server does not give memory back")

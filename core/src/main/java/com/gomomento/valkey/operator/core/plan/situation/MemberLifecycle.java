@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.situation;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.state.NodeLifecycles;
 import java.util.Optional;
@@ -38,7 +39,7 @@ public final class MemberLifecycle {
 
     private static boolean joined(Member member, Situation situation) {
         Shard shard = situation.shardOf(member);
-        Optional<Member> lead = shard.lead();
+        Optional<LiveMember> lead = shard.lead();
         return lead.isPresent()
                 && (situation.complete() || shard.owner().isPresent())
                 && ViewAgreement.acceptedByAll(member, lead.get(), situation);

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.core.observe.NodeReport.MemoryUse;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,20 +31,20 @@ public final class MemoryFit {
                 .map(member -> sentence(member, ServerConfig.maxmemory(spec)));
     }
 
-    private static String sentence(Member primary, long room) {
-        long used = primary.answer().orElseThrow().memory().usedBytes();
+    private static String sentence(LiveMember primary, long room) {
+        long used = primary.report().memory().usedBytes();
         return primary.name() + " holds " + mebibytes(used) + ", and new pods would have room for " + mebibytes(room)
                 + "; no pod is replaced until the data fits: raise resources.memory or maxmemory, or add shards";
     }
 
     /** Returns the primaries that have more data than a server of the spec may hold. Replicas stand in for a primary that is silent. */
-    private static Stream<Member> outgrowing(Situation situation) {
+    private static Stream<LiveMember> outgrowing(Situation situation) {
         long room = ServerConfig.maxmemory(situation.spec().resolved());
         return situation.live().stream()
                 .filter(member -> (member.ownsSlots()
                                 || (member.holdsCopy()
                                         && situation.shardOf(member).owner().isEmpty()))
-                        && outgrows(member.answer().orElseThrow().memory(), room)
+                        && outgrows(member.report().memory(), room)
                         && !getsMore(member, situation));
     }
 
@@ -68,10 +69,10 @@ public final class MemoryFit {
     }
 
     /** True if the server will evict keys to fit. The operator lowers an existing {@code maxmemory}, but adds one only if the user sets it. */
-    private static boolean willEvict(Member member, ClusterSpec spec) {
+    private static boolean willEvict(LiveMember member, ClusterSpec spec) {
         return evicts(spec)
                 && (spec.server().directives().containsKey("maxmemory")
-                        || (member.answer().orElseThrow().memory().maxBytes() > 0
+                        || (member.report().memory().maxBytes() > 0
                                 && FullSyncMemory.limit(member).isPresent()));
     }
 
@@ -91,8 +92,8 @@ public final class MemoryFit {
     }
 
     /** True if a container of this size holds the member's process as it is now. A server keeps memory that its data has left. */
-    public static boolean fitsInto(Member member, long containerBytes) {
-        return MemoryBudget.held(member.answer().orElseThrow().memory().residentBytes()) <= containerBytes / 100 * 97;
+    public static boolean fitsInto(LiveMember member, long containerBytes) {
+        return MemoryBudget.held(member.report().memory().residentBytes()) <= containerBytes / 100 * 97;
     }
 
     /**

@@ -1,6 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,7 @@ public final class MisplacedPrimaries {
     private MisplacedPrimaries() {}
 
     /** Returns the live members that lead a shard for which they were not made, by name. */
-    static List<Member> of(ObservedCluster cluster, int shards) {
+    static List<LiveMember> of(ObservedCluster cluster, int shards) {
         return cluster.live().stream()
                 .filter(member -> member.ownsSlots()
                         && !led(member, cluster, shards).isEmpty()
@@ -23,7 +23,7 @@ public final class MisplacedPrimaries {
     }
 
     /** Returns the members that follow {@code lead} but were made for another shard, which has no owner of its own. */
-    public static List<Member> led(Member lead, ObservedCluster cluster, int shards) {
+    public static List<LiveMember> led(LiveMember lead, ObservedCluster cluster, int shards) {
         return cluster.followersOf(lead).stream()
                 .filter(member -> !member.shard().equals(lead.shard())
                         && member.shard().index() < shards
@@ -34,7 +34,7 @@ public final class MisplacedPrimaries {
     }
 
     /** Returns the member of another shard that has the slots of this one, if this one has no owner of its own. */
-    public static Optional<Member> leaderOf(Shard shard, Situation situation) {
+    public static Optional<LiveMember> leaderOf(Shard shard, Situation situation) {
         int shards = situation.spec().shards();
         return situation.misplacedPrimaries().stream()
                 .filter(stray -> led(stray, situation.cluster(), shards).stream()

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.directive.ModuleLine;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.LoadedModules;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.server.ModuleDrops;
 import java.util.Collections;
@@ -80,7 +81,7 @@ public final class ModuleFit {
     }
 
     /** Returns what a member lacks to take the place of its primary or of another replica. */
-    public static Optional<WaitsUntil> obstacle(Member member, Member owner, Situation situation) {
+    public static Optional<WaitsUntil> obstacle(LiveMember member, Member owner, Situation situation) {
         if (hasSkipped(member, owner, situation)) {
             return waitsUntil(member.name() + " has all data of " + owner.name());
         }
@@ -109,9 +110,8 @@ public final class ModuleFit {
     }
 
     /** True if a live member ends at the first command of its primary that fails. */
-    public static boolean isStrict(Member member) {
-        return member.answer()
-                .orElseThrow()
+    public static boolean isStrict(LiveMember member) {
+        return member.report()
                 .directives()
                 .getOrDefault(ServerConfig.ON_FAILED_COMMAND, "")
                 .startsWith("panic");

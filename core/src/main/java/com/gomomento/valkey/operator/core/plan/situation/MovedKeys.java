@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.util.stream.Stream;
 
@@ -31,7 +32,7 @@ public final class MovedKeys {
                 .anyMatch(open -> open.outgoing() && open.peer().equals(id));
     }
 
-    private static Stream<OpenSlot> openSlots(Member live) {
-        return live.self().orElseThrow().openSlots().stream();
+    private static Stream<OpenSlot> openSlots(LiveMember live) {
+        return live.self().openSlots().stream();
     }
 }

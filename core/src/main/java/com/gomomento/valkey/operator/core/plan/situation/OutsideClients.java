@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import java.util.List;
@@ -17,7 +18,7 @@ public final class OutsideClients {
     private OutsideClients() {}
 
     /** Returns what a live member lacks to take clients over from another. Empty if those do not reach the other either. */
-    public static Optional<WaitsUntil> obstacle(Member taker, Member giver, Situation situation) {
+    public static Optional<WaitsUntil> obstacle(LiveMember taker, LiveMember giver, Situation situation) {
         ClientObjects seen = situation.cluster().kubernetes().clientObjects();
         return seen.service(ServiceName.EXTERNAL)
                 .filter(service -> !service.announced().isEmpty() && announcesItsPort(giver, service, seen))
@@ -27,8 +28,8 @@ public final class OutsideClients {
                                 + ServiceName.EXTERNAL.of(situation.metadata().key())));
     }
 
-    private static boolean announcesItsPort(Member member, ClientObject.Service service, ClientObjects seen) {
-        Map<String, String> told = member.answer().orElseThrow().directives();
+    private static boolean announcesItsPort(LiveMember member, ClientObject.Service service, ClientObjects seen) {
+        Map<String, String> told = member.report().directives();
         List<String> announced = Stream.of(Announcement.PORT, Announcement.TLS_PORT)
                 .flatMap(directive -> Stream.ofNullable(told.get(directive)))
                 .toList();
@@ -41,11 +42,10 @@ public final class OutsideClients {
     }
 
     /** True if the old server has learned the new one's hostname by gossip. It redirects its clients to that name. */
-    private static boolean isKnownByName(Member taker, ClientObject.Service service, Member giver) {
-        return giver.answer()
-                .orElseThrow()
+    private static boolean isKnownByName(LiveMember taker, ClientObject.Service service, LiveMember giver) {
+        return giver.report()
                 .view()
-                .of(taker.liveId())
+                .of(taker.id())
                 .flatMap(MemberBelief::hostname)
                 .equals(Optional.of(outsideName(taker, service)));
     }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.situation;
 
 import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
 
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +38,7 @@ public final class Removal {
      */
     public static List<Seat> surplus(Shard shard, Situation situation) {
         int surplus = shard.filledSeats().size() - situation.spec().membersPerShard();
-        Optional<Member> primary = situation.primaryOf(shard);
+        Optional<LiveMember> primary = situation.primaryOf(shard);
         // A primary that may end at any moment needs all its replicas.
         if (primary.filter(lead -> lead.serves() && !lead.outlivesPod()).isEmpty() || surplus <= 0) {
             return List.of();

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
@@ -18,8 +19,8 @@ public final class Rewrites {
     }
 
     /** Returns how many bytes a live member's volume may hold at the end of the next rewrite, when it has the old file and the new one. */
-    public static long peakBytes(Member member, AppendOnlyFile file) {
+    public static long peakBytes(LiveMember member, AppendOnlyFile file) {
         return Math.max(file.bytes(), 2 * file.baseBytes())
-                + Math.min(file.bytes(), member.answer().orElseThrow().memory().usedBytes());
+                + Math.min(file.bytes(), member.report().memory().usedBytes());
     }
 }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.util.List;
 import java.util.Optional;
@@ -27,13 +28,13 @@ public record Shard(
         ShardId id,
         boolean wanted,
         List<Member> members,
-        List<Member> live,
+        List<LiveMember> live,
         List<Member> standing,
         List<Seat> seats,
         List<Seat> filledSeats,
         List<Member> replaced,
-        Optional<Member> owner,
-        Optional<Member> lead) {
+        Optional<LiveMember> owner,
+        Optional<LiveMember> lead) {
 
     /** Returns a shard that is not in the spec and has no members. */
     public static Shard empty(ShardId id) {

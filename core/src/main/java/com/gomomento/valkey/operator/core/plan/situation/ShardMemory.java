@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
 import com.gomomento.valkey.operator.core.plan.server.RunningDirectives;
@@ -52,7 +53,7 @@ public final class ShardMemory {
     }
 
     /** True if the real limits decide a member's {@code maxmemory}, or have done so and it is yet to get that of the spec back. */
-    public static boolean follows(Member member, Situation situation) {
+    public static boolean follows(LiveMember member, Situation situation) {
         return member.pod().filter(RunningDirectives::followsLimits).isPresent()
                 || differs(situation.shardOf(member), situation)
                 || wasLoweredLate(member, situation)
@@ -63,7 +64,7 @@ public final class ShardMemory {
      * The mover of a restore raises {@code maxmemory} for the time of its copy, so that the data of a full server gets back in. The value
      * of the spec is not the mover's, because the operator sets it before the pod notes its new size.
      */
-    public static boolean isRaisedByMover(Member member, Situation situation) {
+    public static boolean isRaisedByMover(LiveMember member, Situation situation) {
         return Filling.of(situation)
                         .filter(fill -> fill.user() == MoverUser.RESTORE && fill.closes(member.shard()))
                         .isPresent()
@@ -76,7 +77,7 @@ public final class ShardMemory {
     }
 
     /** A command that lowers {@code maxmemory} may arrive after its reason has gone, and after another operator has undone an earlier one. */
-    private static boolean wasLoweredLate(Member member, Situation situation) {
+    private static boolean wasLoweredLate(LiveMember member, Situation situation) {
         return member.live()
                 && member.pod()
                         .filter(pod -> Long.toString(present(member))
@@ -108,8 +109,8 @@ public final class ShardMemory {
     }
 
     /** Returns the {@code maxmemory} in bytes that a live member has; {@link Long#MAX_VALUE} for none. */
-    public static long present(Member member) {
-        long bytes = member.answer().orElseThrow().memory().maxBytes();
+    public static long present(LiveMember member) {
+        long bytes = member.report().memory().maxBytes();
         return bytes == 0 ? Long.MAX_VALUE : bytes;
     }
 
@@ -128,8 +129,8 @@ public final class ShardMemory {
                         .isPresent();
     }
 
-    private static boolean outgrows(Member owner, Member member, Situation situation) {
-        long used = owner.answer().orElseThrow().memory().usedBytes();
+    private static boolean outgrows(LiveMember owner, Member member, Situation situation) {
+        long used = owner.report().memory().usedBytes();
         return limits(member, situation)
                 .filter(limits -> limits.own().memoryBytes() > 0)
                 .filter(limits -> used > limits.maxmemory()
@@ -141,7 +142,7 @@ public final class ShardMemory {
     }
 
     /** Returns what has to come before a member can hold all that its primary has or may get. */
-    public static Optional<WaitsUntil> obstacle(Member member, Member lead, Situation situation) {
+    public static Optional<WaitsUntil> obstacle(Member member, LiveMember lead, Situation situation) {
         boolean waits = follows(lead, situation)
                 && (outgrows(lead, member, situation)
                         || limits(member, situation)

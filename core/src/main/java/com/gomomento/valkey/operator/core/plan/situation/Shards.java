@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.situation;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import com.gomomento.valkey.operator.core.plan.server.PodInputs;
@@ -19,14 +20,14 @@ import java.util.stream.Stream;
 /** Builds the shards. Decides which members share a seat, which one owns the slots, and which one gets the first slots. */
 final class Shards {
 
-    private static final Comparator<Member> BY_EPOCH = Comparator.comparing(
-            member -> member.self().map(self -> self.epoch().value()).orElse(0L));
+    private static final Comparator<LiveMember> BY_EPOCH =
+            Comparator.comparingLong(member -> member.self().epoch().value());
 
     private final ObservedCluster cluster;
     private final PodInputs inputs;
 
     /** Members that lead a shard for which they were not made. */
-    private final List<Member> misplaced;
+    private final List<LiveMember> misplaced;
 
     /**
      * How many shards are led from each Kubernetes node so far. The next shard without slots is led from another Kubernetes node if
@@ -34,14 +35,14 @@ final class Shards {
      */
     private final SortedMap<String, Integer> leads = new TreeMap<>();
 
-    private Shards(ObservedCluster cluster, PodInputs inputs, List<Member> misplaced) {
+    private Shards(ObservedCluster cluster, PodInputs inputs, List<LiveMember> misplaced) {
         this.cluster = cluster;
         this.inputs = inputs;
         this.misplaced = misplaced;
     }
 
     /** Returns every shard that is in the spec or has members, in the order of their ids. */
-    static Map<ShardId, Shard> of(ObservedCluster cluster, PodInputs inputs, List<Member> misplaced) {
+    static Map<ShardId, Shard> of(ObservedCluster cluster, PodInputs inputs, List<LiveMember> misplaced) {
         SortedMap<ShardId, List<Member>> lists = new TreeMap<>();
         for (int index = 0; index < inputs.spec().shards(); index++) {
             lists.put(new ShardId(index), new ArrayList<>());
@@ -67,11 +68,12 @@ final class Shards {
                 .add(member));
         List<Seat> seats = new ArrayList<>(byOrdinal.size());
         byOrdinal.forEach((ordinal, sitters) -> seats.add(Seat.of(ordinal, sitters, inputs)));
-        Optional<Member> owner = members.stream()
+        List<LiveMember> live = LiveMember.among(members);
+        Optional<LiveMember> owner = live.stream()
                 .filter(member ->
                         member.ownsSlots() && !cluster.silentOwners().succeeded(member) && !misplaced.contains(member))
                 .max(BY_EPOCH);
-        Optional<Member> lead = owner.or(() -> designated(members));
+        Optional<LiveMember> lead = owner.or(() -> designated(members));
         lead.flatMap(Member::machine).ifPresent(machine -> leads.merge(machine, 1, Integer::sum));
         // No slots move before all pods have volumes. If the rolling update left out a shard that leaves, that time
         // would never come.
@@ -82,7 +84,7 @@ final class Shards {
                 id,
                 id.index() < inputs.spec().shards() || staysForVolumes,
                 List.copyOf(members),
-                members.stream().filter(Member::live).toList(),
+                live,
                 members.stream().filter(member -> !member.lost()).toList(),
                 List.copyOf(seats),
                 seats.stream().filter(Seat::filled).toList(),
@@ -96,7 +98,7 @@ final class Shards {
      * may still be somewhere. A member to which slots are moving comes first, then one with followers, then the one that has received most data, then an up-to-date
      * one, then one on a Kubernetes node from which few other shards are led.
      */
-    private Optional<Member> designated(List<Member> members) {
+    private Optional<LiveMember> designated(List<Member> members) {
         List<NodeId> followed = members.stream()
                 .flatMap(member -> member.follows().stream())
                 .filter(id -> !astray(id, members.getFirst().shard()))
@@ -114,12 +116,13 @@ final class Shards {
         if (believedOwned || orphaned) {
             return Optional.empty();
         }
-        return members.stream()
-                .filter(member -> member.live() && !inputs.disposable(member))
-                .filter(member -> member.answer().orElseThrow().role() == Role.PRIMARY)
-                .min(Comparator.comparing((Member member) -> !cluster.moving().contains(member.liveId()))
-                        .thenComparing(member -> !followed.contains(member.liveId()))
-                        .thenComparing(member -> member.answer().orElseThrow().offset(), Comparator.reverseOrder())
+        return LiveMember.among(members).stream()
+                .filter(member -> !inputs.disposable(member))
+                .filter(member -> member.report().role() == Role.PRIMARY)
+                .min(Comparator.comparing(
+                                (LiveMember member) -> !cluster.moving().contains(member.id()))
+                        .thenComparing(member -> !followed.contains(member.id()))
+                        .thenComparing(member -> member.report().offset(), Comparator.reverseOrder())
                         .thenComparing(member -> !inputs.isUpToDate(member))
                         .thenComparingInt(member -> member.machine()
                                 .map(machine -> leads.getOrDefault(machine, 0))

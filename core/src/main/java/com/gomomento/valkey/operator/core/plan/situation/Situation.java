@@ -20,6 +20,7 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.BusPorts;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import com.gomomento.valkey.operator.core.plan.member.View;
@@ -69,7 +70,7 @@ public record Situation(
         ObservedCluster cluster,
         PodInputs inputs,
         MissingMembers missing,
-        List<Member> misplacedPrimaries,
+        List<LiveMember> misplacedPrimaries,
         Map<ShardId, Shard> shards,
         boolean hasQuorum,
         Set<NodeId> failedForMost,
@@ -111,7 +112,7 @@ public record Situation(
                         .orElseGet(() -> accessFile(spec, basis, cluster.kubernetes())),
                 cluster,
                 declaration);
-        List<Member> misplaced = MisplacedPrimaries.of(cluster, spec.shards());
+        List<LiveMember> misplaced = MisplacedPrimaries.of(cluster, spec.shards());
         Map<ShardId, Shard> shards = Shards.of(cluster, inputs, misplaced);
         boolean quorum = quorum(cluster, shards, misplaced);
         Set<NodeId> failedForMost = quorum ? View.failedForMost(cluster.views()) : Set.of();
@@ -145,7 +146,7 @@ public record Situation(
                                 spec.reach().mode()));
     }
 
-    private static boolean quorum(ObservedCluster cluster, Map<ShardId, Shard> shards, List<Member> misplaced) {
+    private static boolean quorum(ObservedCluster cluster, Map<ShardId, Shard> shards, List<LiveMember> misplaced) {
         long owners = Stream.concat(
                         shards.values().stream().flatMap(shard -> shard.owner().stream()), misplaced.stream())
                 .filter(Member::serves)
@@ -198,8 +199,8 @@ public record Situation(
     }
 
     /** Returns the owner of a shard's slots. A new shard has none yet, so its lead counts, if other shards serve all slots. */
-    public Optional<Member> primaryOf(Shard shard) {
-        Optional<Member> owner = shard.owner();
+    public Optional<LiveMember> primaryOf(Shard shard) {
+        Optional<LiveMember> owner = shard.owner();
         if (owner.isPresent()) {
             return owner;
         }
@@ -344,7 +345,7 @@ public record Situation(
         return cluster.members();
     }
 
-    public List<Member> live() {
+    public List<LiveMember> live() {
         return cluster.live();
     }
 
@@ -382,6 +383,11 @@ public record Situation(
 
     public Optional<Member> standing(NodeId id) {
         return cluster.standing(id);
+    }
+
+    /** Returns the live member that has this node id. */
+    public Optional<LiveMember> live(NodeId id) {
+        return standing(id).flatMap(Member::asLive);
     }
 
     public Optional<Member> lost(NodeId id) {

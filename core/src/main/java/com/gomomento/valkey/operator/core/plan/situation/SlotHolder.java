@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param slots the slots that it has. No two holders have the same slot.
  * @param stays whether it is to have a share: the shard is in the spec, and this member leads it
  */
-public record SlotHolder(Shard shard, Optional<Member> member, SlotSet slots, boolean stays) {
+public record SlotHolder(Shard shard, Optional<LiveMember> member, SlotSet slots, boolean stays) {
 
     /**
      * Returns all holders, by shard. A shard has one owner, but a second holder if another of its members has claimed slots, too.
@@ -31,7 +31,7 @@ public record SlotHolder(Shard shard, Optional<Member> member, SlotSet slots, bo
                     held,
                     shard.id().index() < situation.spec().shards()));
         }
-        for (Member member : situation.live()) {
+        for (LiveMember member : situation.live()) {
             Shard shard = situation.shardOf(member);
             if (member.ownsSlots() && !shard.owner().equals(Optional.of(member))) {
                 SlotSet held = member.slots().minus(dealt);

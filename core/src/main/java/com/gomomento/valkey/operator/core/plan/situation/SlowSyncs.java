@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Memory;
 import java.time.Duration;
@@ -43,13 +44,13 @@ public final class SlowSyncs {
     private SlowSyncs() {}
 
     /** Returns since when a replica of this primary has tried to get in sync, if that is too long. */
-    public static Optional<Instant> overdueSince(Member replica, Member primary, Situation situation) {
+    public static Optional<Instant> overdueSince(Member replica, LiveMember primary, Situation situation) {
         return noted(replica, primary, situation)
                 .filter(sync -> isOverdue(sync, primary, situation))
                 .map(Sync::triedSince);
     }
 
-    private static boolean isOverdue(Sync sync, Member primary, Situation situation) {
+    private static boolean isOverdue(Sync sync, LiveMember primary, Situation situation) {
         return !sync.triedSince().plus(patience(primary, situation)).isAfter(situation.now());
     }
 
@@ -64,7 +65,7 @@ public final class SlowSyncs {
     }
 
     /** Returns by what factor a primary's full syncs are overdue. Empty while one of its replicas has a full sync that is not overdue yet. */
-    public static Optional<Integer> overruns(Member primary, Situation situation) {
+    public static Optional<Integer> overruns(LiveMember primary, Situation situation) {
         List<Member> replicas = replicas(primary, situation).toList();
         if (replicas.stream()
                 .anyMatch(replica -> replica.live()
@@ -110,7 +111,7 @@ public final class SlowSyncs {
         return situation.shardOf(primary).standing().stream().filter(member -> !member.is(primary));
     }
 
-    private static Duration patience(Member primary, Situation situation) {
+    private static Duration patience(LiveMember primary, Situation situation) {
         Duration estimate = Duration.ofSeconds(SLACK * (long) FullSyncMemory.seconds(primary, situation));
         return estimate.compareTo(LEAST_PATIENCE) > 0 ? estimate : LEAST_PATIENCE;
     }

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
 import com.gomomento.valkey.operator.core.plan.Guards;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.util.Optional;
 
@@ -19,10 +20,8 @@ final class StalledMoves {
     /** True if no migration runs, and no open slot has a target that can read the keys of its source. */
     static boolean awaitUpgrade(Situation situation) {
         return situation.live().stream()
-                .allMatch(member ->
-                        member.answer().orElseThrow().migrations().stream().noneMatch(SlotMigration::active)
-                                && member.self().orElseThrow().openSlots().stream()
-                                        .allMatch(open -> awaitsUpgrade(member, open, situation)));
+                .allMatch(member -> member.report().migrations().stream().noneMatch(SlotMigration::active)
+                        && member.self().openSlots().stream().allMatch(open -> awaitsUpgrade(member, open, situation)));
     }
 
     private static boolean awaitsUpgrade(Member member, OpenSlot open, Situation situation) {
@@ -36,6 +35,6 @@ final class StalledMoves {
     }
 
     private static Optional<Reachable> lead(Member member, Situation situation) {
-        return situation.shardOf(member).lead().flatMap(Member::answer);
+        return situation.shardOf(member).lead().map(LiveMember::report);
     }
 }

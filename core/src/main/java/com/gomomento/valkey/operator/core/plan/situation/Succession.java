@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.MemberBelief.Health;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.time.Instant;
 import java.util.List;
@@ -21,14 +22,14 @@ public final class Succession {
     private Succession() {}
 
     /** True if a replica could take over from its live primary now: all members accept it, and it is at most 16 MiB behind. */
-    public static boolean takes(Member member, Member owner, Situation situation) {
+    public static boolean takes(Member member, LiveMember owner, Situation situation) {
         return !member.is(owner) && obstacle(member, owner, situation).isEmpty();
     }
 
     /** Returns what another member lacks to succeed this primary now. */
-    public static Optional<WaitsUntil> obstacle(Member member, Member owner, Situation situation) {
-        if (!ViewAgreement.acceptedByAll(member, owner, situation)) {
-            return waitsUntil(ViewAgreement.obstacle(member, owner));
+    public static Optional<WaitsUntil> obstacle(Member heir, LiveMember owner, Situation situation) {
+        if (!(heir instanceof LiveMember member && ViewAgreement.acceptedByAll(member, owner, situation))) {
+            return waitsUntil(ViewAgreement.obstacle(heir, owner));
         }
         if (!member.serves()) {
             return waitsUntil(member.name() + " serves clients");
@@ -53,14 +54,13 @@ public final class Succession {
     }
 
     /** Returns why clients would be worse off with this live replica as their primary. Waiting may never mend that. */
-    public static Optional<WaitsUntil> unfitness(Member member, Member owner, Situation situation) {
+    public static Optional<WaitsUntil> unfitness(LiveMember member, LiveMember owner, Situation situation) {
         return FreeDiskSpace.obstacleToLead(member, owner, situation)
                 .or(() -> OutsideClients.obstacle(member, owner, situation));
     }
 
-    private static long behind(Member replica, Member owner) {
-        return owner.answer().orElseThrow().offset().bytes()
-                - replica.answer().orElseThrow().offset().bytes();
+    private static long behind(LiveMember replica, LiveMember owner) {
+        return owner.report().offset().bytes() - replica.report().offset().bytes();
     }
 
     /** True if a member was told to take over a moment ago. It may own the slots of its shard before anybody is asked again. */
@@ -111,8 +111,8 @@ public final class Succession {
      * Returns the replicas that may take the place of a primary that does not answer. These are the shard's own. If none of them
      * is left, they are members of other shards that somebody made follow it by hand.
      */
-    public static List<Member> followers(Shard shard, Situation situation) {
-        List<Member> own = shard.live().stream()
+    public static List<LiveMember> followers(Shard shard, Situation situation) {
+        List<LiveMember> own = shard.live().stream()
                 .filter(member -> mayInherit(member, situation))
                 .toList();
         return own.isEmpty()
@@ -145,7 +145,7 @@ public final class Succession {
     }
 
     /** True if a replica sees most primaries as healthy. Then they can elect it. */
-    public static boolean reachesMajority(Member replica) {
+    public static boolean reachesMajority(LiveMember replica) {
         List<MemberBelief> voters = voters(replica);
         return 2 * voters.stream().filter(line -> line.health() == Health.OK).count() > voters.size();
     }
@@ -154,9 +154,9 @@ public final class Succession {
      * Returns what a replica lacks to collect its votes. It asks for them once, and a request or a vote without a
      * link is lost. The primary would then pause its writes for the whole time-out.
      */
-    public static Optional<WaitsUntil> linkObstacle(Member replica, Situation situation) {
+    public static Optional<WaitsUntil> linkObstacle(LiveMember replica, Situation situation) {
         List<MemberBelief> voters = voters(replica);
-        List<MemberBelief> handshakes = replica.answer().orElseThrow().view().all().stream()
+        List<MemberBelief> handshakes = replica.report().view().all().stream()
                 .filter(MemberBelief::handshake)
                 .toList();
         // A server that has just joined may connect to a peer twice, once for the peer's MEET and once because of
@@ -185,17 +185,17 @@ public final class Succession {
     }
 
     /** True unless a voter answers and has no link to the replica. */
-    private static boolean linksBack(NodeId voter, Member replica, Situation situation) {
+    private static boolean linksBack(NodeId voter, LiveMember replica, Situation situation) {
         return situation
                 .standing(voter)
                 .flatMap(Member::answer)
-                .flatMap(answer -> answer.view().of(replica.liveId()))
+                .flatMap(answer -> answer.view().of(replica.id()))
                 .map(MemberBelief::linkUp)
                 .orElse(true);
     }
 
     /** Returns the primaries that can vote, in the replica's view. */
-    public static List<MemberBelief> voters(Member replica) {
-        return replica.answer().orElseThrow().view().voters();
+    public static List<MemberBelief> voters(LiveMember replica) {
+        return replica.report().view().voters();
     }
 }

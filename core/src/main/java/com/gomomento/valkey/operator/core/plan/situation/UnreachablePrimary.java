@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,7 +66,7 @@ public final class UnreachablePrimary {
 
     private static boolean isMissedFor(Duration time, Member primary, Situation situation) {
         return followers(primary, situation).stream()
-                .allMatch(replica -> missedSeconds(replica.answer().orElseThrow()) >= time.toSeconds());
+                .allMatch(replica -> missedSeconds(replica.report()) >= time.toSeconds());
     }
 
     private static boolean dropsPackets(Member primary) {
@@ -95,8 +96,7 @@ public final class UnreachablePrimary {
         // those writes in a full sync when the network is back.
         return situation.shardOf(primary).members().stream().noneMatch(member -> member.silent() && !member.is(primary))
                 && followers(primary, situation).stream()
-                        .anyMatch(replica -> keepsCopy(replica)
-                                && Guards.wasInSync(replica.answer().orElseThrow(), silence));
+                        .anyMatch(replica -> keepsCopy(replica) && Guards.wasInSync(replica.report(), silence));
     }
 
     /**
@@ -120,7 +120,7 @@ public final class UnreachablePrimary {
                             && !voter.id().equals(id)
                             && !isOnLostNode(voter.id(), situation))
                     .count();
-            return Guards.misses(replica.answer().orElseThrow(), id) && 2 * left <= voters.size();
+            return Guards.misses(replica.report(), id) && 2 * left <= voters.size();
         });
     }
 
@@ -154,11 +154,11 @@ public final class UnreachablePrimary {
                                 .anyMatch(heir -> waitsFor(heir, member, situation)));
     }
 
-    private static boolean waitsFor(Member heir, Member hung, Situation situation) {
+    private static boolean waitsFor(LiveMember heir, Member hung, Situation situation) {
         NodeId id = hung.nodeId().orElseThrow();
         boolean asVoter = !situation.believedSlots(id).isEmpty() && !Succession.reachesMajority(heir);
         return heir.follows().flatMap(situation::standing).isEmpty()
-                && Guards.dead(heir.answer().orElseThrow(), id)
+                && Guards.dead(heir.report(), id)
                 && (asVoter || heir.shard().equals(hung.shard()));
     }
 
@@ -170,7 +170,7 @@ public final class UnreachablePrimary {
         return allReplicasAgree(
                 member,
                 situation,
-                (replica, id) -> Guards.abandoned(replica.answer().orElseThrow(), id)
+                (replica, id) -> Guards.abandoned(replica.report(), id)
                         && (!Succession.reachesMajority(replica) || waitsInVain(replica, id, situation)));
     }
 
@@ -183,14 +183,15 @@ public final class UnreachablePrimary {
                         .isPresent();
     }
 
-    private static boolean allReplicasAgree(Member member, Situation situation, BiPredicate<Member, NodeId> byReplica) {
+    private static boolean allReplicasAgree(
+            Member member, Situation situation, BiPredicate<LiveMember, NodeId> byReplica) {
         if (member.pod().isEmpty()
                 || member.nodeId().isEmpty()
                 || situation.shardOf(member).owner().isPresent()) {
             return false;
         }
         NodeId id = member.nodeId().get();
-        List<Member> followers = followers(member, situation);
+        List<LiveMember> followers = followers(member, situation);
         // The deletion of its pod ends a primary for good, although it may only be frozen or cut off. If every replica
         // had fallen behind before the silence, the writes since then would be lost with the primary. And if one
         // replica still hears the primary, then the primary is alive, and may be serving clients.
@@ -204,7 +205,7 @@ public final class UnreachablePrimary {
         return replica.holdsCopy() && !replica.outlivesPod();
     }
 
-    private static List<Member> followers(Member primary, Situation situation) {
+    private static List<LiveMember> followers(Member primary, Situation situation) {
         return situation.shardOf(primary).live().stream()
                 .filter(other -> other.follows().equals(primary.nodeId()))
                 .toList();

@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
 import com.gomomento.valkey.operator.core.plan.Guards;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.View;
 import java.util.List;
@@ -45,7 +46,8 @@ public final class ViewAgreement {
             if (belief.isEmpty()) {
                 return Optional.of(teller.name() + " does not know " + subject.name() + " yet");
             }
-            Optional<String> difference = subject.self().flatMap(self -> compare(belief.get(), self, teller, subject));
+            Optional<String> difference =
+                    subject.asLive().flatMap(live -> compare(belief.get(), live.self(), teller, subject));
             if (difference.isPresent()) {
                 return difference;
             }
@@ -80,9 +82,9 @@ public final class ViewAgreement {
         return Optional.empty();
     }
 
-    private static Optional<String> ownTrouble(Member teller) {
-        Reachable answer = teller.answer().orElseThrow();
-        List<OpenSlot> open = teller.self().orElseThrow().openSlots();
+    private static Optional<String> ownTrouble(LiveMember teller) {
+        Reachable answer = teller.report();
+        List<OpenSlot> open = teller.self().openSlots();
         if (!open.isEmpty()) {
             return Optional.of(teller.name() + " has open slots, the first is " + open.getFirst());
         }
@@ -153,7 +155,7 @@ public final class ViewAgreement {
         if (shard.lead().isEmpty()) {
             return waitsUntil("shard " + shard.id().index() + " has a primary");
         }
-        Member lead = shard.lead().get();
+        LiveMember lead = shard.lead().get();
         Optional<WaitsUntil> dispute = slotsObstacle(lead, situation);
         if (dispute.isPresent()) {
             return dispute;
@@ -175,14 +177,15 @@ public final class ViewAgreement {
     }
 
     /** Returns what is missing until {@link #slotsAgreed} holds. Empty if it does. */
-    public static Optional<WaitsUntil> slotsObstacle(Member member, Situation situation) {
+    public static Optional<WaitsUntil> slotsObstacle(LiveMember member, Situation situation) {
         return slotsAgreed(member, situation)
                 ? Optional.empty()
                 : waitsUntil("all pods agree on the slots of " + member.name());
     }
 
     /** Returns a member of this seat that the others do not accept in its place, if there is one. */
-    private static Optional<Member> notAccepted(Seat seat, Optional<Member> leaving, Member lead, Situation situation) {
+    private static Optional<Member> notAccepted(
+            Seat seat, Optional<Member> leaving, LiveMember lead, Situation situation) {
         List<Member> sitters = seat.standing().size() == 1
                 ? seat.standing()
                 : seat.standing().stream()
@@ -217,9 +220,10 @@ public final class ViewAgreement {
      * what the replica doesn't know, such as a hash with a field that expires, and both try for ever. A replica that was in sync
      * a moment ago may go on without a whole copy, so it gets 10 s.
      */
-    public static boolean cannotReadPrimary(Member member, Member owner) {
-        return member.isLongWithoutLink()
-                && !Guards.canRead(member.answer().orElseThrow(), owner.answer().orElseThrow());
+    public static boolean cannotReadPrimary(Member member, LiveMember owner) {
+        return member instanceof LiveMember replica
+                && replica.isLongWithoutLink()
+                && !Guards.canRead(replica.report(), owner.report());
     }
 
     /** True if a replica has lost its link for 10 s or longer, and is to be replaced anyway. Maybe that mends it. */
@@ -228,8 +232,8 @@ public final class ViewAgreement {
     }
 
     /** True if every view gives a live member exactly the slots that it claims. */
-    public static boolean slotsAgreed(Member member, Situation situation) {
-        MemberBelief self = member.self().orElseThrow();
+    public static boolean slotsAgreed(LiveMember member, Situation situation) {
+        MemberBelief self = member.self();
         return situation.connected().stream()
                 .allMatch(view -> view.beliefs()
                         .of(self.id())

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.situation;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Load;
 import com.gomomento.valkey.operator.core.plan.Ledger.Writes;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +22,7 @@ public final class WriteRates {
     private WriteRates() {}
 
     /** Returns how many keys of a live member change in a second. Before that is known, every command counts as a change. */
-    static long perSecond(Member member, Situation situation) {
+    static long perSecond(LiveMember member, Situation situation) {
         return writes(member, situation).perSecond();
     }
 
@@ -34,8 +35,8 @@ public final class WriteRates {
         return next;
     }
 
-    private static Writes writes(Member member, Situation situation) {
-        Load load = member.answer().orElseThrow().load();
+    private static Writes writes(LiveMember member, Situation situation) {
+        Load load = member.report().load();
         Writes before = situation.ledger().writes().get(member.name());
         return before == null
                 ? new Writes(load.changes(), situation.now(), load.commandsPerSecond())

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.RestartedServer;
@@ -101,13 +102,13 @@ public final class ClaimRule implements Rule.Repair {
         if (SmallerSide.mustWait(situation, draft)) {
             return;
         }
-        Optional<Member> restarted = RestartedServer.find(situation);
+        Optional<LiveMember> restarted = RestartedServer.find(situation);
         if (restarted.isPresent()) {
             RestartedServer.tell(restarted.get(), situation, draft);
             // An empty server must not get the slots in its place.
             ConfigEpoch term = new ConfigEpoch(situation.cluster().highestEpoch() + 1);
             draft.act(new ValkeyAction.ClaimSlots(
-                    restarted.get().name(), restarted.get().liveId(), free, term));
+                    restarted.get().name(), restarted.get().id(), free, term));
             return;
         }
         // Clients can write before a cluster is Active. But a restore or an import begins anew, and no client has
@@ -187,14 +188,14 @@ public final class ClaimRule implements Rule.Repair {
             SlotSet share = rest.first(share(free.size(), i, claimants.size()));
             rest = rest.minus(share);
             Shard shard = claimants.get(i);
-            Member member = shard.lead().orElseThrow();
+            LiveMember member = shard.lead().orElseThrow();
             if (!share.isEmpty() && !Filling.mayClaim(member, lost, situation)) {
                 draft.fill().close(shard.id());
                 draft.waitUntil(member.name() + " is closed to clients");
             } else if (!share.isEmpty()) {
                 draft.act(new ValkeyAction.ClaimSlots(
                         member.name(),
-                        member.liveId(),
+                        member.id(),
                         share,
                         new ConfigEpoch(epochBase + 1 + shard.id().index()),
                         believed(shard).and(share)));
@@ -204,7 +205,7 @@ public final class ClaimRule implements Rule.Repair {
 
     /** Returns the slots that have an owner in the view of a shard's lead. */
     private static SlotSet believed(Shard shard) {
-        return shard.lead().flatMap(Member::answer).orElseThrow().view().slots();
+        return shard.lead().orElseThrow().report().view().slots();
     }
 
     /** Returns the size of one of several even shares that add up to {@code slots}. */

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
@@ -55,9 +56,9 @@ public final class FailedMoves {
      *
      * @return whether the next try is not due yet
      */
-    static boolean mustWait(Member source, Member target, Situation situation, Draft draft) {
-        int count = inARow(source, target.liveId());
-        Instant noticed = noticed(source, target.liveId(), count, situation);
+    static boolean mustWait(LiveMember source, LiveMember target, Situation situation, Draft draft) {
+        int count = inARow(source, target.id());
+        Instant noticed = noticed(source, target.id(), count, situation);
         if (count == 0 || noticed.plus(pause(count)).plus(RECENT).isBefore(situation.now())) {
             return false;
         }
@@ -99,8 +100,8 @@ public final class FailedMoves {
     }
 
     /** Returns why the last move between two nodes failed, if it did. */
-    static Optional<String> lastFailure(Member source, Member target) {
-        return inARow(source, target.liveId()) == 0 ? Optional.empty() : Optional.of(why(source, target));
+    static Optional<String> lastFailure(LiveMember source, LiveMember target) {
+        return inARow(source, target.id()) == 0 ? Optional.empty() : Optional.of(why(source, target));
     }
 
     /**
@@ -109,9 +110,9 @@ public final class FailedMoves {
      *
      * @param most the limit if no move has failed
      */
-    static int atMost(int most, Member source, Member target) {
+    static int atMost(int most, Member source, LiveMember target) {
         int slots = 0;
-        List<SlotMigration> latestFirst = ended(source, target.liveId()).toList();
+        List<SlotMigration> latestFirst = ended(source, target.id()).toList();
         for (SlotMigration migration : latestFirst.reversed()) {
             slots = migration.failed() ? Math.max(1, migration.slots().size() / 2) : Math.min(most, 2 * slots);
         }
@@ -121,8 +122,8 @@ public final class FailedMoves {
     /** Returns how often moves between each pair of nodes have failed in a row, and since when it is so many. */
     public static Map<Ends, Ledger.Setback> failures(Situation situation, List<Action> planned) {
         Map<Ends, Ledger.Setback> failures = new LinkedHashMap<>();
-        for (Member source : situation.live()) {
-            if (source.answer().orElseThrow().migrations().isEmpty()) {
+        for (LiveMember source : situation.live()) {
+            if (source.report().migrations().isEmpty()) {
                 continue;
             }
             migrations(source).map(SlotMigration::target).distinct().forEach(target -> {
@@ -132,7 +133,7 @@ public final class FailedMoves {
                     Instant noticed = triesAgain(source, target, planned)
                             ? situation.now()
                             : noticed(source, target, count, situation);
-                    failures.put(new Ends(source.liveId(), target), new Ledger.Setback(count, noticed));
+                    failures.put(new Ends(source.id(), target), new Ledger.Setback(count, noticed));
                 }
             });
         }
@@ -146,9 +147,9 @@ public final class FailedMoves {
                         && move.target().nodeId().equals(target));
     }
 
-    private static Instant noticed(Member source, NodeId target, int count, Situation situation) {
+    private static Instant noticed(LiveMember source, NodeId target, int count, Situation situation) {
         return situation
-                .recall(FAILURES, new Ends(source.liveId(), target))
+                .recall(FAILURES, new Ends(source.id(), target))
                 .filter(known -> known.count() == count)
                 .map(Ledger.Setback::noticedAt)
                 .orElse(situation.now());
@@ -174,14 +175,14 @@ public final class FailedMoves {
      * Returns the reason of the last failure. The source often knows only that the target has closed the connection. Then the
      * target knows why.
      */
-    private static String why(Member source, Member target) {
-        Optional<String> ofTarget = target.answer().orElseThrow().migrations().stream()
-                .filter(migration -> !migration.outgoing() && migration.source().equals(source.liveId()))
+    private static String why(LiveMember source, LiveMember target) {
+        Optional<String> ofTarget = target.report().migrations().stream()
+                .filter(migration -> !migration.outgoing() && migration.source().equals(source.id()))
                 .findFirst()
                 .filter(SlotMigration::failed)
                 .map(SlotMigration::message);
         Optional<String> ofSource = migrations(source)
-                .filter(migration -> migration.target().equals(target.liveId()) && migration.failed())
+                .filter(migration -> migration.target().equals(target.id()) && migration.failed())
                 .findFirst()
                 .map(SlotMigration::message);
         return ofTarget.filter(words -> !words.isBlank() && !words.startsWith("Connection lost"))

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.MoveLimits;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.NodeTimeout;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
@@ -74,11 +75,11 @@ final class HarmfulMoves {
     }
 
     /** Returns the move of these slots key by key, with all that its executor must know. */
-    static MoveSlots move(Member source, Member target, SlotSet slots, Situation situation) {
+    static MoveSlots move(LiveMember source, LiveMember target, SlotSet slots, Situation situation) {
         MoveLimits limits = limits(situation);
         return new MoveSlots(
                 source.name(),
-                source.liveId(),
+                source.id(),
                 target.asPeer(),
                 slots,
                 MoveSlots.Method.KEY_BY_KEY,

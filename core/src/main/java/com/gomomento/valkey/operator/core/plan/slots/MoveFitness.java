@@ -4,7 +4,7 @@ import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waits
 
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Reason;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
@@ -34,12 +34,12 @@ final class MoveFitness {
                 && !(from.stays() && MemoryFit.lack(situation).isPresent());
     }
 
-    static boolean bothSyncEachWrite(Member source, Member target) {
+    static boolean bothSyncEachWrite(LiveMember source, LiveMember target) {
         return source.syncsEachWrite() && target.syncsEachWrite();
     }
 
     /** Returns why a power cut could lose the keys that move. After a full sync, a file counts only once it has been rewritten. */
-    static Optional<WaitsUntil> fileObstacle(Member source, Member target) {
+    static Optional<WaitsUntil> fileObstacle(LiveMember source, LiveMember target) {
         if (!bothSyncEachWrite(source, target)) {
             return waitsUntil("both ends sync each write to their volumes");
         }
@@ -69,7 +69,7 @@ final class MoveFitness {
     }
 
     /** Returns what the target lacks to be reached by the source's clients. */
-    static Optional<WaitsUntil> portObstacle(Member source, Member target, Situation situation, Draft draft) {
+    static Optional<WaitsUntil> portObstacle(LiveMember source, LiveMember target, Situation situation, Draft draft) {
         Optional<WaitsUntil> obstacle = OutsideClients.obstacle(target, source, situation);
         if (obstacle.isPresent() && situation.isStuck()) {
             // Meanwhile, no server has to sync each write, and no drain has to wait.
@@ -79,7 +79,7 @@ final class MoveFitness {
     }
 
     /** True if the target can't read the source's keys yet. The rolling update that is under way mends that. */
-    static boolean isTooOld(Member target, Member source) {
-        return !Guards.canRead(target.answer().orElseThrow(), source.answer().orElseThrow());
+    static boolean isTooOld(LiveMember target, LiveMember source) {
+        return !Guards.canRead(target.report(), source.report());
     }
 }

@@ -4,7 +4,7 @@ import com.gomomento.valkey.operator.core.directive.ModuleLine;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots.Method;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.stream.Stream;
@@ -17,7 +17,7 @@ final class MoveMethod {
 
     private MoveMethod() {}
 
-    static Method between(Member source, Member target, Situation situation) {
+    static Method between(LiveMember source, LiveMember target, Situation situation) {
         boolean atomic = allowsAtomic(Directives.of(situation.spec().server().directives()))
                 && allowsAtomic(source, situation)
                 && allowsAtomic(target, situation)
@@ -25,8 +25,8 @@ final class MoveMethod {
         return atomic ? Method.ATOMIC : Method.KEY_BY_KEY;
     }
 
-    private static boolean allowsAtomic(Member end, Situation situation) {
-        return ServerVersion.parse(end.answer().orElseThrow().version()).compareTo(ATOMIC_SINCE) >= 0
+    private static boolean allowsAtomic(LiveMember end, Situation situation) {
+        return ServerVersion.parse(end.report().version()).compareTo(ATOMIC_SINCE) >= 0
                 && situation
                         .inputs()
                         .directives()
@@ -47,7 +47,7 @@ final class MoveMethod {
     }
 
     /** A server with a module that has not opted in refuses atomic migration, but says so only when asked. */
-    private static boolean wasRefused(Member source, Member target, Situation situation) {
+    private static boolean wasRefused(LiveMember source, LiveMember target, Situation situation) {
         return Stream.concat(
                         situation.ledger().refusals().values().stream().map(Ledger.Refusal::reason),
                         FailedMoves.lastFailure(source, target).stream())

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -44,11 +45,11 @@ public final class OpenSlotsRule implements Rule.Repair {
         }
         SlotSet openOnPrimaries = SlotSet.union(situation.live().stream()
                 .filter(OpenSlotsRule::isPrimary)
-                .flatMap(member -> member.self().orElseThrow().openSlots().stream())
+                .flatMap(member -> member.self().openSlots().stream())
                 .map(open -> SlotSet.of(open.slot()))
                 .toList());
-        for (Member member : situation.live()) {
-            List<OpenSlot> open = member.self().orElseThrow().openSlots();
+        for (LiveMember member : situation.live()) {
+            List<OpenSlot> open = member.self().openSlots();
             if (open.isEmpty()) {
                 continue;
             }
@@ -71,20 +72,20 @@ public final class OpenSlotsRule implements Rule.Repair {
         return byPeer;
     }
 
-    private static void sendOn(Member source, NodeId peer, SlotSet slots, Situation situation, Draft draft) {
+    private static void sendOn(LiveMember source, NodeId peer, SlotSet slots, Situation situation, Draft draft) {
         Optional<Member> known = situation.member(peer);
         if (known.filter(named -> awaitsKeys(source, named, slots, situation, draft))
                 .isPresent()) {
             return;
         }
-        Optional<Member> target = known.flatMap(named -> importer(named, slots, situation));
+        Optional<LiveMember> target = known.flatMap(named -> importer(named, slots, situation));
         if (target.isPresent()) {
             move(source, target.get(), slots, situation, draft);
         } else if (hasEndedWithItsShard(peer, situation)) {
             draft.because(
                     Reason.Kind.PROGRESS,
                     source.name() + " keeps " + slots.size() + " slots whose migration target is dead");
-            draft.act(new ValkeyAction.CloseSlots(source.name(), source.liveId(), slots, peer));
+            draft.act(new ValkeyAction.CloseSlots(source.name(), source.id(), slots, peer));
         }
     }
 
@@ -125,9 +126,9 @@ public final class OpenSlotsRule implements Rule.Repair {
     }
 
     private static void fetch(
-            Member member, NodeId peer, SlotSet slots, SlotSet openOnPrimaries, Situation situation, Draft draft) {
-        Optional<Member> target = isPrimary(member) ? Optional.of(member) : importer(member, slots, situation);
-        Optional<Member> source = situation
+            LiveMember member, NodeId peer, SlotSet slots, SlotSet openOnPrimaries, Situation situation, Draft draft) {
+        Optional<LiveMember> target = isPrimary(member) ? Optional.of(member) : importer(member, slots, situation);
+        Optional<LiveMember> source = situation
                 .member(peer)
                 .flatMap(named -> primary(named, owner -> owner.slots().intersects(slots), situation));
         // Some of these slots may have another owner by now.
@@ -149,7 +150,7 @@ public final class OpenSlotsRule implements Rule.Repair {
                     Reason.Kind.PROGRESS,
                     member.name() + " no longer waits for " + elsewhere.size() + " slots that " + peer
                             + " does not own");
-            draft.act(new ValkeyAction.CloseSlots(member.name(), member.liveId(), elsewhere, peer));
+            draft.act(new ValkeyAction.CloseSlots(member.name(), member.id(), elsewhere, peer));
         }
     }
 
@@ -160,20 +161,19 @@ public final class OpenSlotsRule implements Rule.Repair {
     private static void closeOnReplica(Member replica, NodeId peer, SlotSet slots, Situation situation, Draft draft) {
         // The primary may have no slots. Its replica's open slots must be closed all the same, because they keep the
         // other ends from taking part in any other move.
-        Optional<Member> primary = replica.follows()
-                .flatMap(situation::standing)
-                .filter(followed -> followed.live() && isPrimary(followed));
+        Optional<LiveMember> primary =
+                replica.follows().flatMap(situation::live).filter(OpenSlotsRule::isPrimary);
         if (!slots.isEmpty() && primary.isPresent() && replica.inSync()) {
             draft.because(
                     Reason.Kind.PROGRESS,
                     replica.name() + " has not heard that " + slots.size() + " slots are no longer open");
             draft.act(new ValkeyAction.CloseSlots(
-                    primary.get().name(), primary.get().liveId(), slots, peer));
+                    primary.get().name(), primary.get().id(), slots, peer));
         }
     }
 
     /** Finishes a move once, although both ends and all their replicas may report the same slots. */
-    private static void move(Member source, Member target, SlotSet slots, Situation situation, Draft draft) {
+    private static void move(LiveMember source, LiveMember target, SlotSet slots, Situation situation, Draft draft) {
         if (source.is(target)) {
             return;
         }
@@ -212,20 +212,20 @@ public final class OpenSlotsRule implements Rule.Repair {
         draft.act(move);
     }
 
-    private static boolean isPrimary(Member member) {
-        return member.answer().orElseThrow().role() == Role.PRIMARY;
+    private static boolean isPrimary(LiveMember member) {
+        return member.report().role() == Role.PRIMARY;
     }
 
-    private static Optional<Member> importer(Member mate, SlotSet slots, Situation situation) {
+    private static Optional<LiveMember> importer(Member mate, SlotSet slots, Situation situation) {
         return primary(
                 mate,
-                owner -> owner.self().orElseThrow().openSlots().stream()
+                owner -> owner.self().openSlots().stream()
                         .anyMatch(open -> !open.outgoing() && slots.contains(open.slot())),
                 situation);
     }
 
     /** Returns the live lead of a member's shard, unless only a second primary with other slots has keys of the move. */
-    private static Optional<Member> primary(Member mate, Predicate<Member> hasKeys, Situation situation) {
+    private static Optional<LiveMember> primary(Member mate, Predicate<LiveMember> hasKeys, Situation situation) {
         Shard shard = situation.shardOf(mate);
         return shard.lead()
                 .map(lead -> shard.live().stream()

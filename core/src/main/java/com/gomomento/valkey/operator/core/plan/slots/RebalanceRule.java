@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots.Method;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -190,8 +191,8 @@ public final class RebalanceRule implements Rule.Change {
         if (to.member().isEmpty()) {
             return waitsUntil("shard " + to.shard().id().index() + " has a primary");
         }
-        Member source = from.member().get();
-        Member target = to.member().get();
+        LiveMember source = from.member().get();
+        LiveMember target = to.member().get();
         Method method = MoveMethod.between(source, target, situation);
         boolean failed = method == Method.ATOMIC
                 ? FailedMoves.mustWait(source, target, situation, draft)
@@ -244,7 +245,7 @@ public final class RebalanceRule implements Rule.Change {
         }
         begin(
                 method == Method.ATOMIC
-                        ? new ValkeyAction.MoveSlots(source.name(), source.liveId(), target.asPeer(), slots, method)
+                        ? new ValkeyAction.MoveSlots(source.name(), source.id(), target.asPeer(), slots, method)
                         : HarmfulMoves.move(source, target, slots, situation),
                 situation,
                 busy,
@@ -268,9 +269,14 @@ public final class RebalanceRule implements Rule.Change {
 
     /** Returns what has to come before slots can move between two primaries. */
     private static Optional<WaitsUntil> obstacle(
-            SlotHolder from, SlotHolder to, Member source, Member target, Situation situation, Set<NodeId> busy) {
-        for (Member end : List.of(source, target)) {
-            if (busy.contains(end.liveId())) {
+            SlotHolder from,
+            SlotHolder to,
+            LiveMember source,
+            LiveMember target,
+            Situation situation,
+            Set<NodeId> busy) {
+        for (LiveMember end : List.of(source, target)) {
+            if (busy.contains(end.id())) {
                 return waitsUntil("the previous migration on " + end.name() + " is over");
             }
             if (!end.serves()) {
@@ -291,7 +297,7 @@ public final class RebalanceRule implements Rule.Change {
         if (MoveFitness.isTooOld(target, source)) {
             return waitsUntil(target.name() + " runs a version that can read the data of " + source.name());
         }
-        if (!Guards.knowsEpoch(target.answer().orElseThrow(), source.answer().orElseThrow())) {
+        if (!Guards.knowsEpoch(target.report(), source.report())) {
             return waitsUntil(target.name() + " has heard of the latest change of slots");
         }
         for (SlotHolder end : List.of(from, to)) {
@@ -322,7 +328,7 @@ public final class RebalanceRule implements Rule.Change {
         return shard.wanted() && underWay && !secondOwner;
     }
 
-    private static boolean ready(Member lead, Situation situation) {
+    private static boolean ready(LiveMember lead, Situation situation) {
         return ViewAgreement.acceptedByAll(lead, lead, situation) && ViewAgreement.slotsAgreed(lead, situation);
     }
 
@@ -331,25 +337,25 @@ public final class RebalanceRule implements Rule.Change {
      * can't vote, and a node that reaches no majority refuses all clients. Moves under way count as done.
      */
     private static boolean keepsMajority(
-            Member source, Member target, SlotSet slots, Situation situation, Set<NodeId> busy) {
+            LiveMember source, Member target, SlotSet slots, Situation situation, Set<NodeId> busy) {
         boolean empties = slots.containsAll(source.slots());
         if (!empties || !target.ownsSlots()) {
             return true;
         }
         Set<NodeId> serving = situation.live().stream()
                 .filter(member -> member.ownsSlots() && member.serves() && !member.is(source))
-                .map(Member::liveId)
+                .map(LiveMember::id)
                 .collect(Collectors.toSet());
         int leaving = busy.size() / 2;
         return situation.live().stream()
-                .filter(member -> serving.contains(member.liveId()))
-                .map(member -> member.answer().orElseThrow().view())
+                .filter(member -> serving.contains(member.id()))
+                .map(member -> member.report().view())
                 .allMatch(view -> {
                     // A server counts by its own view, which may still have a dead primary in place of its successor.
                     Set<NodeId> owners =
                             new TreeSet<>(situation.believedOwners().keySet());
                     view.voters().forEach(line -> owners.add(line.id()));
-                    owners.remove(source.liveId());
+                    owners.remove(source.id());
                     long reached = view.voters().stream()
                             .filter(line -> serving.contains(line.id()) && line.health() == Health.OK)
                             .count();
@@ -357,20 +363,20 @@ public final class RebalanceRule implements Rule.Change {
                 });
     }
 
-    private static boolean fits(long arrivingBytes, Member target) {
-        MemoryUse memory = target.answer().orElseThrow().memory();
+    private static boolean fits(long arrivingBytes, LiveMember target) {
+        MemoryUse memory = target.report().memory();
         return memory.maxBytes() == 0 || memory.usedBytes() + arrivingBytes <= memory.maxBytes();
     }
 
-    private static boolean evictsToFit(Member target, Member source, Situation situation) {
+    private static boolean evictsToFit(LiveMember target, LiveMember source, Situation situation) {
         ClusterSpec spec = situation.spec().resolved();
         // Keys that don't expire stay, so they need as much room as before.
         return MemoryFit.evicts(spec) || (MemoryFit.evictsWhatExpires(spec) && isAsBig(target, source));
     }
 
-    private static boolean isAsBig(Member target, Member source) {
-        long room = target.answer().orElseThrow().memory().maxBytes();
-        long had = source.answer().orElseThrow().memory().maxBytes();
+    private static boolean isAsBig(LiveMember target, LiveMember source) {
+        long room = target.report().memory().maxBytes();
+        long had = source.report().memory().maxBytes();
         return room == 0 || (had > 0 && room >= had);
     }
 

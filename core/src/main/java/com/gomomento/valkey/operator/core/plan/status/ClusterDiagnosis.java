@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
@@ -140,8 +141,8 @@ final class ClusterDiagnosis {
         }
     }
 
-    private static String causeOfSlowSync(Member primary) {
-        return ClientLimits.isFull(primary.answer().orElseThrow())
+    private static String causeOfSlowSync(LiveMember primary) {
+        return ClientLimits.isFull(primary.report())
                 ? ", because clients hold all connections of " + primary.name()
                         + "; find the client that leaks them with CLIENT LIST"
                 : "; the logs of both pods have the cause, often a client-output-buffer-limit or repl-timeout that is too small";

@@ -62,8 +62,7 @@ public final class Downtimes {
     static Optional<Long> missedSeconds(Member primary, Situation situation) {
         return situation.shardOf(primary).live().stream()
                 .filter(replica -> replica.wasInSync() && replica.follows().equals(primary.nodeId()))
-                .map(replica ->
-                        UnreachablePrimary.missedSeconds(replica.answer().orElseThrow()))
+                .map(replica -> UnreachablePrimary.missedSeconds(replica.report()))
                 .min(Comparator.naturalOrder());
     }
 }

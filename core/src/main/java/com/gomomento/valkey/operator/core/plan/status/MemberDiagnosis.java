@@ -238,7 +238,7 @@ final class MemberDiagnosis {
     }
 
     private static void tellCutOff(Member member, Situation situation, Draft draft) {
-        if (situation.failedForMost().contains(member.liveId())) {
+        if (member.nodeId().filter(situation.failedForMost()::contains).isPresent()) {
             draft.because(
                     Reason.Kind.SILENT,
                     "pod " + member.name() + " answers the operator, but most other pods consider it failed");

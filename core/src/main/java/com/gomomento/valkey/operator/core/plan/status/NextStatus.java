@@ -89,7 +89,7 @@ public final class NextStatus {
     private static String version(Situation situation) {
         return situation.live().stream()
                 .filter(Member::ownsSlots)
-                .map(member -> member.answer().orElseThrow().version())
+                .map(member -> member.report().version())
                 .distinct()
                 .flatMap(told -> Member.version(told).stream())
                 .min(Comparator.naturalOrder())
@@ -122,8 +122,7 @@ public final class NextStatus {
         return situation.complete()
                 && situation.live().stream()
                         .filter(Member::ownsSlots)
-                        .allMatch(member ->
-                                member.answer().orElseThrow().view().slots().equals(SlotSet.ALL));
+                        .allMatch(member -> member.report().view().slots().equals(SlotSet.ALL));
     }
 
     private static ClusterStatus.Node node(Member member, Situation situation) {

@@ -2,7 +2,7 @@ package com.gomomento.valkey.operator.core.plan.status;
 
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.Reason;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.Map;
@@ -42,7 +42,7 @@ final class RefusedWrites {
         return memory.maxBytes() > 0 && memory.usedBytes() >= FULL * memory.maxBytes();
     }
 
-    private static Optional<Member> first(Situation situation, Predicate<NodeReport.Reachable> refuses) {
+    private static Optional<LiveMember> first(Situation situation, Predicate<NodeReport.Reachable> refuses) {
         return situation.live().stream()
                 .filter(member ->
                         member.ownsSlots() && member.answer().filter(refuses).isPresent())

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import com.gomomento.valkey.operator.core.observe.PodView.Sizing;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus.Condition;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
 import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
@@ -27,7 +28,7 @@ final class SizeConditions {
     static Optional<Condition> of(Situation situation) {
         List<String> others = new ArrayList<>();
         List<String> stuck = new ArrayList<>();
-        for (Member member : running(situation)) {
+        for (LiveMember member : running(situation)) {
             ShardMemory.limits(member, situation).ifPresent(limits -> {
                 setByOthers(member, limits).ifPresent(others::add);
                 notResized(member, limits, situation).ifPresent(stuck::add);
@@ -44,16 +45,16 @@ final class SizeConditions {
                         "ResourcesDiffer", true, stuck.isEmpty() ? "SetByOthers" : "NotResized", message));
     }
 
-    private static List<Member> running(Situation situation) {
+    private static List<LiveMember> running(Situation situation) {
         return situation.live().stream().filter(member -> !member.outlivesPod()).toList();
     }
 
-    private static Optional<String> setByOthers(Member member, PodLimits limits) {
+    private static Optional<String> setByOthers(LiveMember member, PodLimits limits) {
         Limits made = ServerConfig.limits(limits.made().cpu(), limits.made().memory());
         if (!limits.lowered() && !limits.raised() && limits.own().cpuMillis() == made.cpuMillis()) {
             return Optional.empty();
         }
-        long maxmemory = member.answer().orElseThrow().memory().maxBytes();
+        long maxmemory = member.report().memory().maxBytes();
         return Optional.of("a LimitRange, a webhook or a resize has given pod " + member.name() + " the limits "
                 + words(limits.own()) + " instead of " + words(made) + "; its maxmemory is " + amount(maxmemory)
                 + " and follows the smallest pod of its shard");

@@ -107,8 +107,7 @@ final class StatusMessage {
         List<String> syncs = new ArrayList<>();
         for (Shard shard : situation.shards().values()) {
             shard.owner().ifPresent(primary -> {
-                Optional<NodeReport.Fork> fork =
-                        primary.answer().orElseThrow().load().fork();
+                Optional<NodeReport.Fork> fork = primary.report().load().fork();
                 shard.standing().stream()
                         .filter(replica -> replica.loads() || receives(replica, primary, fork.isPresent()))
                         .forEach(replica -> syncs.add("pod " + replica.name() + " is syncing shard "

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus.Condition;
 import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -104,7 +105,7 @@ public final class VolumeHealth {
     }
 
     /** The suggested size is a power of two, so that the message changes rarely. */
-    private static String filling(Member member, Volume volume) {
+    private static String filling(LiveMember member, Volume volume) {
         return "volume " + volume.name() + " of pod " + member.name()
                 + " may be too small for the next rewrite of its append-only file; "
                 + raiseTo(Long.highestOneBit(
@@ -165,11 +166,11 @@ public final class VolumeHealth {
     /** A kind of trouble with the volume of a live member. */
     private interface Trouble {
 
-        boolean befalls(Member member, Volume volume, AppendOnlyFile file);
+        boolean befalls(LiveMember member, Volume volume, AppendOnlyFile file);
     }
 
     private static Optional<Condition> risk(
-            String reason, Situation situation, Trouble trouble, BiFunction<Member, Volume, String> sentence) {
+            String reason, Situation situation, Trouble trouble, BiFunction<LiveMember, Volume, String> sentence) {
         return condition(
                 "VolumeAtRisk",
                 reason,

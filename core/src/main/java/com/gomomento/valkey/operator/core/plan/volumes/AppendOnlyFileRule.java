@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -36,11 +37,11 @@ public final class AppendOnlyFileRule implements Rule.Repair {
     public void apply(Situation situation, Draft draft) {
         boolean moves =
                 situation.slotsMove() || draft.movesSlots() || draft.volumes().doesMoveWaitForFsync();
-        for (Member member : situation.live()) {
+        for (LiveMember member : situation.live()) {
             if (!member.hasVolume() || member.outlivesPod()) {
                 continue;
             }
-            SortedMap<String, String> told = member.answer().orElseThrow().directives();
+            SortedMap<String, String> told = member.report().directives();
             SortedMap<String, String> wanted = new TreeMap<>();
             wanted.put(
                     VolumeDirectives.FSYNC,
@@ -54,17 +55,17 @@ public final class AppendOnlyFileRule implements Rule.Repair {
                 wanted.put("appendonly", "yes");
             }
             if (!wanted.isEmpty()) {
-                draft.act(new ValkeyAction.SetDirectives(member.name(), member.liveId(), wanted));
+                draft.act(new ValkeyAction.SetDirectives(member.name(), member.id(), wanted));
             }
         }
     }
 
     /** With {@code appendfsync always}, a failed write ends the server instead of only stopping writes. So that setting needs free disk space. */
-    private static Storage.Fsync fsync(Member member, boolean moves, Situation situation, Draft draft) {
+    private static Storage.Fsync fsync(LiveMember member, boolean moves, Situation situation, Draft draft) {
         Optional<WaitsUntil> lack = FreeDiskSpace.obstacle(member, 0, situation);
         boolean begun = Filling.closes(member, situation)
                 || situation.shardOf(member).live().stream()
-                        .anyMatch(mate -> situation.cluster().moving().contains(mate.liveId()));
+                        .anyMatch(mate -> situation.cluster().moving().contains(mate.id()));
         if (!begun && fsync(situation) == Storage.Fsync.EVERY_SECOND) {
             // RebalanceRule says why it begins no move with this shard.
             return moves && lack.isEmpty() ? Storage.Fsync.ALWAYS : Storage.Fsync.EVERY_SECOND;
@@ -88,7 +89,7 @@ public final class AppendOnlyFileRule implements Rule.Repair {
     }
 
     /** Returns the file size from which a rewrite starts. A rewrite that is put off starts at half the volume, because a full volume is worse. */
-    private static long rewriteFrom(Member member, SortedMap<String, String> told, Situation situation) {
+    private static long rewriteFrom(LiveMember member, SortedMap<String, String> told, Situation situation) {
         long usual = VolumeDirectives.USUAL_REWRITE_FROM;
         boolean closed = !told.getOrDefault(VolumeDirectives.REWRITE_FROM, "").equals(Long.toString(usual));
         long needed = FullSyncMemory.neededForRewrite(member, situation);

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.Volumes;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -45,8 +46,9 @@ final class LastServer {
     private LastServer() {}
 
     /** Adds the notes for a volume whose server is a live member. */
-    static void noteLive(Member member, Volume volume, Map<String, String> notes, Situation situation, Draft draft) {
-        Optional<Member> owner = situation.shardOf(member).owner();
+    static void noteLive(
+            LiveMember member, Volume volume, Map<String, String> notes, Situation situation, Draft draft) {
+        Optional<LiveMember> owner = situation.shardOf(member).owner();
         List<Member> shard = situation.shardOf(member).standing();
         boolean onlyCopies = hasOnlyCopies(member, volume, owner, situation);
         // A primary that was replaced behind a network partition answers the operator before it hears of its successor.
@@ -64,7 +66,7 @@ final class LastServer {
         if (!closed || (Filling.hasUsers(member, situation) && !VolumeNotes.has(volume, UNSEEN))) {
             notes.put(CLOSED, closed ? "true" : "");
         }
-        String plan = owner.map(primary -> primary.liveId().value()).orElse(NO_SLOTS);
+        String plan = owner.map(primary -> primary.id().value()).orElse(NO_SLOTS);
         if (!isLeaving(member, draft)) {
             notes.put(LEAVES, "");
         } else if (onlyCopies || member.ownsSlots()) {
@@ -102,7 +104,8 @@ final class LastServer {
     }
 
     /** True if a live server has no write that the primary of its shard lacks. */
-    private static boolean hasOnlyCopies(Member member, Volume volume, Optional<Member> owner, Situation situation) {
+    private static boolean hasOnlyCopies(
+            LiveMember member, Volume volume, Optional<LiveMember> owner, Situation situation) {
         if (member.ownsSlots()) {
             return false;
         }
@@ -124,13 +127,13 @@ final class LastServer {
         return member.nodeId().isEmpty() || (member.live() && !member.ownsSlots() && !member.wasInSync());
     }
 
-    private static boolean isLeaving(Member member, Draft draft) {
+    private static boolean isLeaving(LiveMember member, Draft draft) {
         return member.outlivesPod()
                 || draft.actions().stream().anyMatch(action -> switch (action) {
                     case KubernetesAction.DeletePod delete -> delete.name().equals(member.name());
                     case ValkeyAction.Failover failover ->
                         failover.mode() == ValkeyAction.Failover.Mode.GRACEFUL
-                                && failover.primary().equals(member.liveId());
+                                && failover.primary().equals(member.id());
                     default -> false;
                 });
     }
@@ -157,11 +160,11 @@ final class LastServer {
                         .anyMatch(line -> line.health() != MemberBelief.Health.OK);
     }
 
-    private static Optional<SyncPoint> syncPoint(Member primary, Volume volume, Situation situation) {
+    private static Optional<SyncPoint> syncPoint(LiveMember primary, Volume volume, Situation situation) {
         SortedMap<NodeId, SyncPoint.Mark> replicas = new TreeMap<>();
         situation.shardOf(primary).live().stream()
                 .filter(replica -> replica.inSyncWith(primary) && !replica.awaitsDisk())
-                .forEach(replica -> mark(replica).ifPresent(mark -> replicas.put(replica.liveId(), mark)));
+                .forEach(replica -> mark(replica).ifPresent(mark -> replicas.put(replica.id(), mark)));
         return primary.history()
                 .flatMap(own -> mark(primary).map(mark -> new SyncPoint(own.id(), mark, replicas, Optional.empty())))
                 .map(fresh -> SyncPoint.of(volume)
@@ -174,7 +177,7 @@ final class LastServer {
     private static void noteSuccessor(Volume volume, Map<String, String> notes, Situation situation, Draft draft) {
         Optional<SyncPoint> point = SyncPoint.of(volume);
         Shard shard = situation.shard(volume.shard());
-        for (Member next : point.isPresent() ? shard.live() : List.<Member>of()) {
+        for (LiveMember next : point.isPresent() ? shard.live() : List.<LiveMember>of()) {
             String stream = point.orElseThrow().stream();
             Optional<Long> branch = shard.owner().filter(next::is).flatMap(owner -> branch(owner, stream));
             if (draft.promoted().contains(next.name())
@@ -183,8 +186,7 @@ final class LastServer {
             }
             if (branch.isPresent() && !branch.equals(point.get().received().map(SyncPoint.Received::offset))) {
                 boolean pings = shard.live().stream().anyMatch(other -> other.inSyncWith(next));
-                SyncPoint more =
-                        point.get().succeededBy(next.liveId(), mark(next), branch.get(), pings, situation.now());
+                SyncPoint more = point.get().succeededBy(next.id(), mark(next), branch.get(), pings, situation.now());
                 notes.put(SyncPoint.ANNOTATION, more.text());
             }
         }
@@ -198,12 +200,12 @@ final class LastServer {
                 .map(ReplicationHistory::branchOffset);
     }
 
-    private static Optional<SyncPoint.Mark> mark(Member member) {
+    private static Optional<SyncPoint.Mark> mark(LiveMember member) {
         return member.appendOnlyFile().map(file -> new SyncPoint.Mark(offset(member), file.bytes(), file.baseBytes()));
     }
 
-    private static long offset(Member member) {
-        return member.answer().orElseThrow().offset().bytes();
+    private static long offset(LiveMember member) {
+        return member.report().offset().bytes();
     }
 
     /** True if the server has left as planned with nothing of its own, and the shard's primary is still the one that had its data. */
@@ -212,15 +214,15 @@ final class LastServer {
         return situation.volumes().user(volume).isEmpty()
                 && hasEndedAsPlanned(volume, situation)
                 && VolumeNotesRule.owner(volume, situation)
-                        .map(owner -> owner.liveId().value().equals(noted) || hasOnlyFollowed(volume, owner, situation))
+                        .map(owner -> owner.id().value().equals(noted) || hasOnlyFollowed(volume, owner, situation))
                         .orElse(noted.equals(NO_SLOTS) && situation.complete());
     }
 
-    private static boolean hasOnlyFollowed(Volume volume, Member owner, Situation situation) {
+    private static boolean hasOnlyFollowed(Volume volume, LiveMember owner, Situation situation) {
         return !mayHaveLed(volume, situation)
                 && position(volume, situation)
                         .map(Position::epoch)
-                        .equals(owner.self().map(self -> self.epoch().value()));
+                        .equals(Optional.of(owner.self().epoch().value()));
     }
 
     /** True if the shard's primary is the replica that has taken over from a volume's server. */
@@ -264,11 +266,11 @@ final class LastServer {
             return true;
         }
         // No standalone replica takes over by itself. A sharded one needs the votes of most primaries, and a new epoch.
-        Optional<Member> owner = VolumeNotesRule.owner(volume, situation);
+        Optional<LiveMember> owner = VolumeNotesRule.owner(volume, situation);
         if (owner.isEmpty()) {
             return !noted.get().slots().isEmpty() || !situation.complete();
         }
-        long epoch = owner.get().self().orElseThrow().epoch().value();
+        long epoch = owner.get().self().epoch().value();
         return !situation.spec().isStandalone() && epoch != noted.get().epoch();
     }
 

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.plan.situation.MisplacedPrimaries;
@@ -29,7 +30,7 @@ final class LiveCopies {
         // A replica can be in sync and still lack this shard's newest data. It may have copied another shard or an
         // empty pod, or it may have missed the last primary. If it counted as a live copy, no volume would start, and
         // the shard would go on empty or with older data beside a complete volume.
-        Predicate<Member> counts = member -> !hasOtherSlots(member, noted, situation)
+        Predicate<LiveMember> counts = member -> !hasOtherSlots(member, noted, situation)
                 && !followsEmptyPrimary(member, situation)
                 && !isBehindAVolume(member, situation)
                 && !comesTooLate(member, shard, situation);
@@ -42,9 +43,9 @@ final class LiveCopies {
     }
 
     /** True for a primary that takes part in a move, or has joined from a volume. On a replica, neither sign says which data it has now. */
-    private static boolean mayHaveKeysWithoutSlots(Member member, Situation situation) {
+    private static boolean mayHaveKeysWithoutSlots(LiveMember member, Situation situation) {
         return member.follows().isEmpty()
-                && (!member.self().orElseThrow().openSlots().isEmpty()
+                && (!member.self().openSlots().isEmpty()
                         || (member.start().isPresent() && !Outage.isStarting(member, situation)));
     }
 
@@ -89,7 +90,7 @@ final class LiveCopies {
      * may have been cut off for hours. Also true if the replica's primary has long been replaced by a later one, whose volume has the
      * data. The replica takes over only if the user skips that volume.
      */
-    private static boolean isBehindAVolume(Member replica, Situation situation) {
+    private static boolean isBehindAVolume(LiveMember replica, Situation situation) {
         return volumesAheadOf(replica, situation)
                 .anyMatch(volume -> !volume.terminating() && !SkippedVolumes.has(volume, situation));
     }
@@ -99,8 +100,8 @@ final class LiveCopies {
      * loads with {@code min-replicas-to-write 1}. An operator takes that back, and lets the server join in its next step. Clients that know
      * its address can write in between, and the replica would lack those writes.
      */
-    private static boolean comesTooLate(Member replica, Shard shard, Situation situation) {
-        if (situation.spec().isStandalone() || deadPrimaryOf(replica, situation).isEmpty() || !replica.live()) {
+    private static boolean comesTooLate(LiveMember replica, Shard shard, Situation situation) {
+        if (situation.spec().isStandalone() || deadPrimaryOf(replica, situation).isEmpty()) {
             return false;
         }
         long epoch = VolumeNotesRule.position(replica, false).epoch();
@@ -121,7 +122,7 @@ final class LiveCopies {
     }
 
     /** Returns the complete volumes with writes that a dead primary's replica has never copied. */
-    static Stream<Volume> volumesAheadOf(Member replica, Situation situation) {
+    static Stream<Volume> volumesAheadOf(LiveMember replica, Situation situation) {
         Optional<NodeId> dead = deadPrimaryOf(replica, situation);
         if (dead.isEmpty()) {
             return Stream.empty();
@@ -135,8 +136,8 @@ final class LiveCopies {
     }
 
     /** A standalone server says that it has been in sync even if that was with an earlier primary. */
-    private static boolean hasDataOfEarlierTerm(Member replica, Situation situation) {
-        long term = replica.self().orElseThrow().epoch().value();
+    private static boolean hasDataOfEarlierTerm(LiveMember replica, Situation situation) {
+        long term = replica.self().epoch().value();
         return situation.spec().isStandalone()
                 && term > 0
                 && term < VolumeNotesRule.position(replica, false).epoch();

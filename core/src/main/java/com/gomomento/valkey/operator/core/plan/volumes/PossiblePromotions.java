@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.Term;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Reading;
@@ -88,7 +89,7 @@ record PossiblePromotions(Situation situation, List<Outage> outages) {
                         .isPresent())
                 .forEach(volume -> voters.add(volume.shard()));
         Map<ShardId, Boolean> knowsOfElection = new HashMap<>();
-        for (Member member : situation.live()) {
+        for (LiveMember member : situation.live()) {
             if (member.ownsSlots()) {
                 voters.add(member.shard());
                 testimony(member, best)
@@ -112,13 +113,12 @@ record PossiblePromotions(Situation situation, List<Outage> outages) {
     }
 
     /** Returns whether a live primary knows of an election that the best volume does not. Empty if it can't know. */
-    private Optional<Boolean> testimony(Member primary, CandidateVolume best) {
+    private Optional<Boolean> testimony(LiveMember primary, CandidateVolume best) {
         // A primary with a later epoch may have been a replica at the time, and cut off from the primaries that voted.
         // It then knows of no election, although one was held. If it counted as a witness, the shard could start
         // without the writes of the winner.
-        boolean hadAVote = !isNewsTo(best, primary.self().orElseThrow().epoch().value());
-        return primary.answer()
-                .orElseThrow()
+        boolean hadAVote = !isNewsTo(best, primary.self().epoch().value());
+        return primary.report()
                 .view()
                 .of(best.position().orElseThrow().id())
                 .map(line -> !line.slots().equals(best.slots()))
@@ -141,8 +141,7 @@ record PossiblePromotions(Situation situation, List<Outage> outages) {
                                 .flatMap(outage -> outage.candidates().stream())
                                 .map(CandidateVolume::epoch),
                         situation.live().stream()
-                                .map(member ->
-                                        member.self().orElseThrow().epoch().value()))
+                                .map(member -> member.self().epoch().value()))
                 .max(Comparator.naturalOrder())
                 .orElse(0L);
     }

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -57,14 +58,14 @@ record RecoveryWaits(Outage outage, Situation situation, Draft draft) {
 
     /** Such a replica goes last, because it takes over if the user skips a volume that can't start. */
     private boolean hasOlderData(Member member) {
-        return member.live()
-                && LiveCopies.deadPrimaryOf(member, situation)
-                        .filter(id -> startsAheadOf(member, id))
+        return member instanceof LiveMember replica
+                && LiveCopies.deadPrimaryOf(replica, situation)
+                        .filter(id -> startsAheadOf(replica, id))
                         .isPresent();
     }
 
     /** True if the volume of a replica's primary, or of a later one, has been read and has all its data. */
-    private boolean startsAheadOf(Member replica, NodeId primary) {
+    private boolean startsAheadOf(LiveMember replica, NodeId primary) {
         return outage.best()
                 .filter(CandidateVolume::isComplete)
                 .filter(best -> best.position().map(Position::id).equals(Optional.of(primary))

@@ -5,6 +5,7 @@ import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waits
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.Volumes;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -244,14 +245,14 @@ public final class RetireVolumesRule implements Rule.Repair {
 
     private static void delete(Volume volume, Situation situation, Draft draft) {
         if (!VolumeNotesRule.mustStayUnchanged(volume, draft)) {
-            List<Member> witnesses = witnesses(situation.shard(volume.shard()), situation);
+            List<LiveMember> witnesses = witnesses(situation.shard(volume.shard()), situation);
             draft.actIfAllowed(new VolumeAction.Delete(
                     volume, witnesses.stream().map(Member::name).toList()));
         }
     }
 
     /** Returns the primaries that serve the slots of a shard's volumes now. */
-    private static List<Member> witnesses(Shard shard, Situation situation) {
+    private static List<LiveMember> witnesses(Shard shard, Situation situation) {
         return shard.owner()
                 .map(List::of)
                 .orElseGet(() ->
@@ -272,7 +273,7 @@ public final class RetireVolumesRule implements Rule.Repair {
     }
 
     private static Optional<WaitsUntil> obstacle(Volume volume, Shard shard, Situation situation) {
-        List<Member> witnesses = witnesses(shard, situation);
+        List<LiveMember> witnesses = witnesses(shard, situation);
         if (!situation.hasQuorum() || !witnesses.stream().allMatch(Member::serves)) {
             return waitsUntil(situation.quorum());
         }
@@ -285,7 +286,7 @@ public final class RetireVolumesRule implements Rule.Repair {
                     !situation.slotsMove() && witnesses.stream().allMatch(owner -> isOnDisk(owner, volume, situation));
             return drained ? Optional.empty() : waitsUntil("other shards serve all slots");
         }
-        Member owner = shard.owner().get();
+        LiveMember owner = shard.owner().get();
         if (owner.outlivesPod() && situation.volumes().user(volume).isPresent()) {
             // The pods of the primary and of this volume's server are both deleted, and both servers may still run. If
             // the primary ends first, the other server takes over, and its volume gets the newest writes. If the claim

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Quotas;
@@ -223,8 +224,8 @@ record RoomForRecovery(Situation situation, Draft draft) {
                 .filter(member -> hasPod(member) && !draft.volumes().recovers(member.shard()))
                 .filter(member ->
                         lack.machine().isEmpty() || (lack.machine().equals(member.machine()) && takesNewPods(member)))
-                .filter(member -> member.live()
-                        ? isSpare(member)
+                .filter(member -> member instanceof LiveMember live
+                        ? isSpare(live)
                         : member.blocked() && member.start().isEmpty())
                 .sorted(Comparator.comparing(Member::live)
                         .thenComparing(Member::holdsCopy)
@@ -246,11 +247,11 @@ record RoomForRecovery(Situation situation, Draft draft) {
     }
 
     /** True if the member can go without loss. It checks the member's primary, not all views, because the outage may have cost the quorum. */
-    private boolean isSpare(Member member) {
+    private boolean isSpare(LiveMember member) {
         if (member.ownsSlots()
                 || Removal.hasSlots(member, situation)
                 || Succession.takesOver(member, situation)
-                || situation.followed().contains(member.liveId())) {
+                || situation.followed().contains(member.id())) {
             return false;
         }
         return member.follows()

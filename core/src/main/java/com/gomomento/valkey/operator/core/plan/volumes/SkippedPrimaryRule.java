@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -29,8 +30,7 @@ public final class SkippedPrimaryRule implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         for (NodeName name : draft.promoted()) {
-            Member replica = situation.members().get(name);
-            if (replica != null && replica.live()) {
+            if (situation.members().get(name) instanceof LiveMember replica) {
                 LiveCopies.volumesAheadOf(replica, situation)
                         .forEach(volume -> giveUp(volume, replica, situation, draft));
             }
@@ -61,7 +61,7 @@ public final class SkippedPrimaryRule implements Rule.Repair {
         }
     }
 
-    private static boolean isOfForgottenSuccessor(Volume volume, Member owner, Situation situation) {
+    private static boolean isOfForgottenSuccessor(Volume volume, LiveMember owner, Situation situation) {
         return !SkippedVolumes.isNoted(volume)
                 && VolumeNotesRule.hasHigherEpoch(volume, owner)
                 && VolumeNotes.position(volume).orElseThrow().slots().intersects(owner.slots())
@@ -87,7 +87,7 @@ public final class SkippedPrimaryRule implements Rule.Repair {
                         && (bump.floor() > 0 || situation.spec().isStandalone()));
     }
 
-    private static boolean isUndisputed(Member owner, Situation situation) {
+    private static boolean isUndisputed(LiveMember owner, Situation situation) {
         return owner.serves()
                 && !owner.outlivesPod()
                 && situation.hasQuorum()

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.model.Term;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -180,16 +181,16 @@ final class StartSlots {
                         true,
                         false,
                         List.of())));
-        shard.lead().ifPresent(lead -> leads.put(shard.id(), lead.liveId()));
+        shard.lead().ifPresent(lead -> leads.put(shard.id(), lead.id()));
     }
 
-    private Owner running(Member member) {
+    private Owner running(LiveMember member) {
         return new Owner(
                 member.shard(),
                 VolumeNotesRule.position(member, true),
                 member.follows().isEmpty() || !standalone,
                 false,
-                member.self().orElseThrow().openSlots());
+                member.self().openSlots());
     }
 
     /** Returns the config epoch with which a shard starts. It is the same for every operator that knows the same. */

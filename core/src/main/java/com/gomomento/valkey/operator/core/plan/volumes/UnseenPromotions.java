@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.model.Role;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Position;
@@ -124,11 +124,11 @@ final class UnseenPromotions {
                     heardOf, candidate.nodes().map(Reading.Nodes::currentEpoch).orElse(0L));
             won = Math.max(won, candidate.epoch());
         }
-        for (Member member : situation.live()) {
-            heardOf = Math.max(heardOf, member.answer().orElseThrow().currentEpoch());
+        for (LiveMember member : situation.live()) {
+            heardOf = Math.max(heardOf, member.report().currentEpoch());
             // The operator has chosen that epoch for a shard that may not have started yet.
             won = Math.max(won, member.start().map(Start::currentEpoch).orElse(0L));
-            won = Math.max(won, member.self().orElseThrow().epoch().value());
+            won = Math.max(won, member.self().epoch().value());
         }
         return heardOf > won;
     }

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -93,10 +94,9 @@ public final class VolumeNotesRule implements Rule.Repair {
         // The notes describe the earlier server until a server that has started on the volume serves. Suppose that they
         // named a new standalone server before the EndpointSlice does. After another power cut, the volume of the last
         // primary would rank as a replica's, and the shard could start from older data.
-        if (user.filter(member -> member.live() && !Outage.isStarting(member, situation))
-                .isPresent()) {
-            describe(user.get(), volume, notes, situation, draft);
-            LastServer.noteLive(user.get(), volume, notes, situation, draft);
+        if (user.orElse(null) instanceof LiveMember live && !Outage.isStarting(live, situation)) {
+            describe(live, volume, notes, situation, draft);
+            LastServer.noteLive(live, volume, notes, situation, draft);
             return notes;
         }
         if (UnwrittenVolumes.isUnwritten(volume, situation)) {
@@ -139,7 +139,7 @@ public final class VolumeNotesRule implements Rule.Repair {
     }
 
     private static void describe(
-            Member member, Volume volume, SortedMap<String, String> notes, Situation situation, Draft draft) {
+            LiveMember member, Volume volume, SortedMap<String, String> notes, Situation situation, Draft draft) {
         boolean leads = member.ownsSlots()
                 || situation.shardOf(member).lead().filter(member::is).isPresent();
         notes.put(VolumeNotes.POSITION, VolumeNotes.text(position(member, leads)));
@@ -158,15 +158,15 @@ public final class VolumeNotesRule implements Rule.Repair {
     }
 
     /** Returns the role, epoch and slots of a live member. A member that is neither lead nor replica counts as a replica without a primary. */
-    static Position position(Member member, boolean leads) {
+    static Position position(LiveMember member, boolean leads) {
         Optional<MemberBelief> primary = Optional.empty();
         if (member.follows().isPresent()) {
-            primary = member.answer().orElseThrow().view().of(member.follows().get());
+            primary = member.report().view().of(member.follows().get());
         } else if (leads) {
-            primary = member.self();
+            primary = Optional.of(member.self());
         }
         return new Position(
-                member.liveId(),
+                member.id(),
                 leads && member.follows().isEmpty() ? Role.PRIMARY : Role.REPLICA,
                 primary.map(line -> line.epoch().value()).orElse(0L),
                 primary.map(MemberBelief::slots).orElse(SlotSet.EMPTY));
@@ -197,16 +197,16 @@ public final class VolumeNotesRule implements Rule.Repair {
                         .isPresent();
     }
 
-    static boolean hasHigherEpoch(Volume volume, Member owner) {
+    static boolean hasHigherEpoch(Volume volume, LiveMember owner) {
         long noted = VolumeNotes.position(volume)
                 .filter(position -> !position.slots().isEmpty() && !VolumeNotes.has(volume, BLANK))
                 .map(Position::epoch)
                 .orElse(0L);
-        return noted > owner.self().orElseThrow().epoch().value();
+        return noted > owner.self().epoch().value();
     }
 
     /** Returns the live primary of a volume's shard. */
-    static Optional<Member> owner(Volume volume, Situation situation) {
+    static Optional<LiveMember> owner(Volume volume, Situation situation) {
         return situation.shard(volume.shard()).owner();
     }
 }

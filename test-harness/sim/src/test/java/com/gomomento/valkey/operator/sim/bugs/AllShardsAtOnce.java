@@ -77,10 +77,7 @@ final class AllShardsAtOnce {
                                         && ViewAgreement.acceptedByAll(member, owner, situation))
                                 .findFirst()
                                 .ifPresent(heir -> draft.act(new ValkeyAction.Failover(
-                                        heir.name(),
-                                        heir.liveId(),
-                                        owner.liveId(),
-                                        ValkeyAction.Failover.Mode.GRACEFUL))));
+                                        heir.name(), heir.id(), owner.id(), ValkeyAction.Failover.Mode.GRACEFUL))));
             }
         }
     }

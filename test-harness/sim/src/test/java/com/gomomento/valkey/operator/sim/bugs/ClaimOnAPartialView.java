@@ -4,7 +4,7 @@ import com.gomomento.valkey.operator.core.model.ConfigEpoch;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -20,7 +20,7 @@ final class ClaimOnAPartialView implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        List<Member> primaries = situation.shards().values().stream()
+        List<LiveMember> primaries = situation.shards().values().stream()
                 .flatMap(shard -> shard.lead().stream())
                 .toList();
         boolean started = situation.members().size() >= situation.spec().members();
@@ -43,12 +43,12 @@ final class ClaimOnAPartialView implements Rule.Repair {
                 .map(answer -> answer.currentEpoch())
                 .max(Comparator.naturalOrder())
                 .orElse(0L);
-        for (Member primary : primaries) {
+        for (LiveMember primary : primaries) {
             SlotSet share = rest.first(Math.min(each, rest.size()));
             rest = rest.minus(share);
             if (!share.isEmpty()) {
                 epoch++;
-                draft.act(new ValkeyAction.ClaimSlots(primary.name(), primary.liveId(), share, new ConfigEpoch(epoch)));
+                draft.act(new ValkeyAction.ClaimSlots(primary.name(), primary.id(), share, new ConfigEpoch(epoch)));
             }
         }
     }

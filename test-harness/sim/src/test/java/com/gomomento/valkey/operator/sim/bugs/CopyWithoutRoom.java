@@ -3,7 +3,7 @@ package com.gomomento.valkey.operator.sim.bugs;
 import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.config.SafeCopiesRule;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.peers.FollowRule;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -29,14 +29,14 @@ final class CopyWithoutRoom implements Rule.Repair {
                         .ifPresent(owner -> shard.live().stream()
                                 .filter(member -> !member.is(owner) && follows(member, owner, situation))
                                 .forEach(member -> draft.act(
-                                        new ValkeyAction.Replicate(member.name(), member.liveId(), owner.liveId())))));
+                                        new ValkeyAction.Replicate(member.name(), member.id(), owner.id())))));
     }
 
-    private static boolean follows(Member member, Member owner, Situation situation) {
-        return situation.believedSlots(member.liveId()).isEmpty()
-                && !member.follows().equals(Optional.of(owner.liveId()))
+    private static boolean follows(LiveMember member, LiveMember owner, Situation situation) {
+        return situation.believedSlots(member.id()).isEmpty()
+                && !member.follows().equals(Optional.of(owner.id()))
                 && situation.views().stream()
-                        .allMatch(view -> view.beliefs().knows(member.liveId())
-                                && view.beliefs().knows(owner.liveId()));
+                        .allMatch(view -> view.beliefs().knows(member.id())
+                                && view.beliefs().knows(owner.id()));
     }
 }

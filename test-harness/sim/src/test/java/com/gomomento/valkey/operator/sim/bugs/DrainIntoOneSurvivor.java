@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.sim.bugs;
 
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -15,23 +15,22 @@ final class DrainIntoOneSurvivor implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        List<Member> stay = owners(situation, true);
-        List<Member> leave = owners(situation, false);
+        List<LiveMember> stay = owners(situation, true);
+        List<LiveMember> leave = owners(situation, false);
         if (stay.isEmpty() || leave.isEmpty() || situation.slotsMove()) {
             return;
         }
-        Member source = leave.getFirst();
-        draft.resharding()
-                .noteSlotsLeft(source.answer().orElseThrow().self().slots().size());
+        LiveMember source = leave.getFirst();
+        draft.resharding().noteSlotsLeft(source.report().self().slots().size());
         draft.act(new ValkeyAction.MoveSlots(
                 source.name(),
-                source.liveId(),
+                source.id(),
                 stay.getFirst().asPeer(),
-                source.answer().orElseThrow().self().slots(),
+                source.report().self().slots(),
                 ValkeyAction.MoveSlots.Method.KEY_BY_KEY));
     }
 
-    private static List<Member> owners(Situation situation, boolean wanted) {
+    private static List<LiveMember> owners(Situation situation, boolean wanted) {
         return situation.shards().values().stream()
                 .filter(shard -> shard.wanted() == wanted)
                 .flatMap(shard -> shard.owner().stream())

@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.sim.bugs;
 
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -16,11 +16,11 @@ final class ForgetBeforeTheVote implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         situation.lostById().forEach((dead, member) -> {
-            for (Member teller : situation.live()) {
+            for (LiveMember teller : situation.live()) {
                 if (member.ended()
-                        && teller.answer().orElseThrow().view().lists(dead)
+                        && teller.report().view().lists(dead)
                         && !teller.follows().equals(Optional.of(dead))) {
-                    draft.act(new ValkeyAction.Forget(teller.name(), teller.liveId(), dead, Optional.empty(), true));
+                    draft.act(new ValkeyAction.Forget(teller.name(), teller.id(), dead, Optional.empty(), true));
                 }
             }
         });

@@ -3,7 +3,7 @@ package com.gomomento.valkey.operator.sim.bugs;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -22,11 +22,10 @@ final class ForgetDuringHandshake implements Rule.Repair {
         Set<NodeId> listed = situation.members().values().stream()
                 .flatMap(member -> member.record().status().nodeId().stream())
                 .collect(Collectors.toSet());
-        for (Member teller : situation.live()) {
-            for (MemberBelief line : teller.answer().orElseThrow().view().all()) {
-                if (!listed.contains(line.id()) && !line.id().equals(teller.liveId())) {
-                    draft.act(new ValkeyAction.Forget(
-                            teller.name(), teller.liveId(), line.id(), Optional.empty(), false));
+        for (LiveMember teller : situation.live()) {
+            for (MemberBelief line : teller.report().view().all()) {
+                if (!listed.contains(line.id()) && !line.id().equals(teller.id())) {
+                    draft.act(new ValkeyAction.Forget(teller.name(), teller.id(), line.id(), Optional.empty(), false));
                 }
             }
         }

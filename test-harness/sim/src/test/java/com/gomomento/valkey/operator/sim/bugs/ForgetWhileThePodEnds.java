@@ -2,7 +2,7 @@ package com.gomomento.valkey.operator.sim.bugs;
 
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -20,10 +20,10 @@ final class ForgetWhileThePodEnds implements Rule.Repair {
             boolean ends = member.pod().filter(PodView::terminating).isPresent();
             boolean used = situation.followed().contains(leaving)
                     || !situation.believedSlots(leaving).isEmpty();
-            for (Member teller : situation.live()) {
-                if (ends && !used && teller.answer().orElseThrow().view().lists(leaving)) {
+            for (LiveMember teller : situation.live()) {
+                if (ends && !used && teller.report().view().lists(leaving)) {
                     draft.act(new ValkeyAction.Forget(
-                            teller.name(), teller.liveId(), leaving, Optional.of(member.name()), false));
+                            teller.name(), teller.id(), leaving, Optional.of(member.name()), false));
                 }
             }
         });

@@ -2,7 +2,7 @@ package com.gomomento.valkey.operator.sim.bugs;
 
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -16,10 +16,10 @@ final class ForgetWithoutALook implements Rule.Repair {
         situation.lostById().forEach((dead, member) -> {
             boolean followed = situation.followed().contains(dead);
             boolean gone = member.pod().map(PodView::finished).orElse(true);
-            for (Member teller : situation.live()) {
-                if (gone && !followed && teller.answer().orElseThrow().view().lists(dead)) {
+            for (LiveMember teller : situation.live()) {
+                if (gone && !followed && teller.report().view().lists(dead)) {
                     draft.act(new ValkeyAction.Forget(
-                            teller.name(), teller.liveId(), dead, Optional.of(member.name()), false));
+                            teller.name(), teller.id(), dead, Optional.of(member.name()), false));
                 }
             }
         });

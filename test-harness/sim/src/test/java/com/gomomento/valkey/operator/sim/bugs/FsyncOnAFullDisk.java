@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.sim.bugs;
 
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -14,11 +14,11 @@ import java.util.TreeMap;
 final class FsyncOnAFullDisk implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
-        for (Member member : situation.live()) {
+        for (LiveMember member : situation.live()) {
             if (situation.spec().shards() > 1 && !member.syncsEachWrite()) {
                 draft.act(new ValkeyAction.SetDirectives(
                         member.name(),
-                        member.liveId(),
+                        member.id(),
                         new TreeMap<>(Map.of(VolumeDirectives.FSYNC, Storage.Fsync.ALWAYS.directive()))));
             }
         }

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.sim.bugs;
 import com.gomomento.valkey.operator.core.plan.OtherPlanner;
 import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.peers.ForgetRule;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -32,17 +33,17 @@ final class MeetByAddress implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        for (Member host : situation.live()) {
+        for (LiveMember host : situation.live()) {
             List<ValkeyAction.Peer> peers = new ArrayList<>();
             for (Member lost : situation.lostById().values()) {
                 lost.record()
                         .status()
                         .podIp()
-                        .ifPresent(ip -> peers.add(new ValkeyAction.Peer(lost.name(), host.liveId(), ip)));
+                        .ifPresent(ip -> peers.add(new ValkeyAction.Peer(lost.name(), host.id(), ip)));
             }
             if (!peers.isEmpty()) {
                 draft.wakeWithin(POLL);
-                draft.act(new ValkeyAction.Meet(host.name(), host.liveId(), peers));
+                draft.act(new ValkeyAction.Meet(host.name(), host.id(), peers));
             }
         }
     }

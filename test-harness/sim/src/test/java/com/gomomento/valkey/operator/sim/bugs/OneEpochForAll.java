@@ -4,7 +4,7 @@ import com.gomomento.valkey.operator.core.model.ConfigEpoch;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -30,9 +30,9 @@ final class OneEpochForAll implements Rule.Repair {
             return;
         }
         for (Shard shard : situation.shards().values()) {
-            Optional<Member> lead = shard.lead();
+            Optional<LiveMember> lead = shard.lead();
             lead.ifPresent(member -> draft.act(new ValkeyAction.ClaimSlots(
-                    member.name(), member.liveId(), SlotSet.share(shard.id().index(), shards), new ConfigEpoch(1))));
+                    member.name(), member.id(), SlotSet.share(shard.id().index(), shards), new ConfigEpoch(1))));
         }
     }
 }

@@ -17,6 +17,6 @@ final class PortBeforeNames implements Rule.Repair {
                 .filter(Member::ownsSlots)
                 .findFirst()
                 .ifPresent(member -> draft.act(new ValkeyAction.SetDirectives(
-                        member.name(), member.liveId(), new TreeMap<>(Map.of(Announcement.PORT, "32001")))));
+                        member.name(), member.id(), new TreeMap<>(Map.of(Announcement.PORT, "32001")))));
     }
 }

@@ -17,14 +17,13 @@ final class PromoteUnsynced implements Rule.Repair {
         for (Shard shard : situation.shards().values()) {
             shard.owner()
                     .ifPresent(owner -> shard.live().stream()
-                            .filter(member -> member.follows()
-                                    .filter(owner.liveId()::equals)
-                                    .isPresent())
+                            .filter(member ->
+                                    member.follows().filter(owner.id()::equals).isPresent())
                             .filter(member -> situation.inputs().isUpToDate(member)
                                     && !situation.inputs().isUpToDate(owner))
                             .findFirst()
                             .ifPresent(heir -> draft.disrupt(new ValkeyAction.Failover(
-                                    heir.name(), heir.liveId(), owner.liveId(), ValkeyAction.Failover.Mode.GRACEFUL))));
+                                    heir.name(), heir.id(), owner.id(), ValkeyAction.Failover.Mode.GRACEFUL))));
         }
     }
 }

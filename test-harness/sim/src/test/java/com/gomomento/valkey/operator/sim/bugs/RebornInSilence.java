@@ -27,7 +27,7 @@ final class RebornInSilence implements Rule.Repair {
             shard.lead()
                     .ifPresent(member -> draft.act(new ValkeyAction.ClaimSlots(
                             member.name(),
-                            member.liveId(),
+                            member.id(),
                             SlotSet.share(shard.id().index(), situation.spec().shards()),
                             new ConfigEpoch(1L + shard.id().index()))));
         }

@@ -3,7 +3,7 @@ package com.gomomento.valkey.operator.sim.bugs;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.pods.RollRule;
 import com.gomomento.valkey.operator.core.plan.primaries.HandoverRule;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -36,7 +36,7 @@ final class RollWhileSlotsMove {
 
         private static final int SLOTS_A_MOVE = 256;
 
-        private static final Comparator<Member> BY_SLOTS =
+        private static final Comparator<LiveMember> BY_SLOTS =
                 Comparator.comparingInt(member -> slots(member).size());
 
         private final Rule others = new RebalanceRule();
@@ -44,29 +44,29 @@ final class RollWhileSlotsMove {
         @Override
         public void apply(Situation situation, Draft draft) {
             others.apply(situation, draft);
-            List<Member> owners = situation.shards().values().stream()
+            List<LiveMember> owners = situation.shards().values().stream()
                     .filter(Shard::wanted)
                     .flatMap(shard -> shard.lead().stream())
-                    .filter(member -> !situation.cluster().moving().contains(member.liveId()))
+                    .filter(member -> !situation.cluster().moving().contains(member.id()))
                     .toList();
             if (!situation.formed() || !situation.complete() || owners.size() < 2) {
                 return;
             }
-            Member source = owners.stream().max(BY_SLOTS).orElseThrow();
-            Member target = owners.stream().min(BY_SLOTS).orElseThrow();
+            LiveMember source = owners.stream().max(BY_SLOTS).orElseThrow();
+            LiveMember target = owners.stream().min(BY_SLOTS).orElseThrow();
             int surplus = (slots(source).size() - slots(target).size()) / 2;
             if (surplus > 0) {
                 draft.act(new ValkeyAction.MoveSlots(
                         source.name(),
-                        source.liveId(),
+                        source.id(),
                         target.asPeer(),
                         slots(source).first(Math.min(surplus, SLOTS_A_MOVE)),
                         ValkeyAction.MoveSlots.Method.ATOMIC));
             }
         }
 
-        private static SlotSet slots(Member member) {
-            return member.answer().orElseThrow().self().slots();
+        private static SlotSet slots(LiveMember member) {
+            return member.report().self().slots();
         }
     }
 }

@@ -20,7 +20,7 @@ final class RouteByLabel implements Rule.Repair {
                 .findFirst()
                 .ifPresent(member -> draft.act(new ClientAction.Write(
                         ClientObject.EndpointSlice.ofPrimary(
-                                member.name(), member.asPeer().ip(), new Term(1, member.liveId())),
+                                member.name(), member.asPeer().ip(), new Term(1, member.id())),
                         seen)));
     }
 }

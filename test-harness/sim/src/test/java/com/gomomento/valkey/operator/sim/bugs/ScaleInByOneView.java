@@ -26,9 +26,7 @@ final class ScaleInByOneView implements Rule.Repair {
         if (situation.live().isEmpty() || !situation.formed()) {
             return;
         }
-        situation
-                .live()
-                .forEach(witness -> retire(witness.answer().orElseThrow().view(), situation, draft));
+        situation.live().forEach(witness -> retire(witness.report().view(), situation, draft));
     }
 
     private static void retire(Beliefs topology, Situation situation, Draft draft) {

@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.sim.bugs;
 
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -24,13 +24,13 @@ final class SeatZeroLeads implements Rule.Repair {
         }
     }
 
-    private static void follow(Shard shard, Member lead, Draft draft) {
-        for (Member member : shard.live()) {
+    private static void follow(Shard shard, LiveMember lead, Draft draft) {
+        for (LiveMember member : shard.live()) {
             boolean astray = !member.equals(lead)
                     && !member.ownsSlots()
-                    && member.follows().filter(lead.liveId()::equals).isEmpty();
-            if (astray && member.answer().orElseThrow().view().knows(lead.liveId())) {
-                draft.act(new ValkeyAction.Replicate(member.name(), member.liveId(), lead.liveId()));
+                    && member.follows().filter(lead.id()::equals).isEmpty();
+            if (astray && member.report().view().knows(lead.id())) {
+                draft.act(new ValkeyAction.Replicate(member.name(), member.id(), lead.id()));
             }
         }
     }

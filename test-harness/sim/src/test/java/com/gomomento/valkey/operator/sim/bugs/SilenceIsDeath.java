@@ -16,11 +16,10 @@ final class SilenceIsDeath implements Rule.Repair {
             if (shard.owner().isEmpty() && situation.formed()) {
                 shard.live().stream()
                         .filter(member -> member.follows().isPresent())
-                        .max(Comparator.comparing(
-                                member -> member.answer().orElseThrow().offset()))
+                        .max(Comparator.comparing(member -> member.report().offset()))
                         .ifPresent(heir -> draft.act(new ValkeyAction.Failover(
                                 heir.name(),
-                                heir.liveId(),
+                                heir.id(),
                                 heir.follows().orElseThrow(),
                                 ValkeyAction.Failover.Mode.TAKEOVER)));
             }

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -36,7 +37,16 @@ public final class Fixtures {
                 new Resources("500m", "1Gi", 1L << 30),
                 new TreeMap<>());
         ClusterSpec spec = new ClusterSpec(
-                KEY, 1, 3, 1, server, placement, List.of(), new TreeMap<>(podAnnotations), Endpoint.PLAIN);
+                KEY,
+                1,
+                3,
+                1,
+                server,
+                placement,
+                List.of(),
+                new TreeMap<>(podAnnotations),
+                PodOptions.NONE,
+                Endpoint.PLAIN);
         return new CreateMember(
                 new NodeName("orders-3f9a1"),
                 new ShardId(2),

@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -70,6 +71,7 @@ class DirectiveFuzzTest {
                 Placement.ANYWHERE,
                 List.of(),
                 new TreeMap<>(),
+                PodOptions.NONE,
                 Endpoint.PLAIN);
         boolean faulty = Syntax.fault(name, value, server).isPresent();
         boolean harmful = Harm.of(name, value, spec, 1L << 29).isPresent();

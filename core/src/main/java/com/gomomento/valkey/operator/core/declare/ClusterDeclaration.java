@@ -9,7 +9,6 @@ import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.Placement;
-import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.model.Tls;
@@ -52,18 +51,17 @@ import java.util.TreeMap;
  * @param rotation the annotation {@link #ROTATE}; empty without it
  * @param dnsDomain the DNS domain of Kubernetes, such as {@code cluster.local}
  * @param requests its annotations with the operator's prefix
- * @param podOptions further fields of its pods
+ * @param podOptions the plain fields of its pods
  * @param reach {@code spec.mode}, {@code spec.service} and {@code spec.external}
  * @param backup {@code spec.backup}
  * @param bootstrap {@code spec.bootstrap}
  * @param storage {@code spec.storage}
  * @param caSource {@code spec.tls.caSecretRef} or {@code spec.tls.caConfigMapRef}
- * @param conventions {@code spec.commonLabels}, {@code spec.commonAnnotations} and {@code spec.serviceAccountName}
+ * @param conventions {@code spec.commonLabels} and {@code spec.commonAnnotations}
  * @param moverResources {@code spec.mover.resources}
  * @param moverAnnotations {@code spec.mover.podAnnotations}
  * @param overrides {@code spec.resources} and {@code spec.valkey}
  * @param password {@code spec.password} as it is written. {@link Password#of} also knows the password that a cluster has without it.
- * @param podIds {@code spec.securityContext}
  * @param managedBudget false if {@code spec.disruptionBudget} is {@code None}
  * @param failover {@code spec.failover} as it is written
  * @param authentication {@code spec.authentication}
@@ -102,7 +100,6 @@ public record ClusterDeclaration(
         SortedMap<String, String> moverAnnotations,
         Overrides overrides,
         Optional<Password> password,
-        Optional<PodIds> podIds,
         boolean managedBudget,
         FailoverPolicy failover,
         Optional<Authentication> authentication,

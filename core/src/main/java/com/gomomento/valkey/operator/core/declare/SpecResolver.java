@@ -8,8 +8,6 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
-import com.gomomento.valkey.operator.core.model.PodIds;
-import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -137,28 +135,14 @@ public final class SpecResolver {
                 declaration.placement(defaultZoneSpread),
                 users,
                 podAnnotations(declaration),
+                declaration.podOptions().usable(),
                 declaration.endpoint(tlsSecret));
     }
 
     /** Adds a digest of the pod options. So a pod that can't start is replaced when the options change, as it is for new annotations. */
     private static SortedMap<String, String> podAnnotations(ClusterDeclaration declaration) {
         SortedMap<String, String> annotations = new TreeMap<>(declaration.podAnnotations());
-        PodOptions options = declaration.podOptions();
-        if (!options.equals(PodOptions.NONE)) {
-            annotations.put(
-                    OPTIONS,
-                    Fingerprint.of(
-                                    options.labels().toString(),
-                                    options.priorityClassName().orElse(""),
-                                    options.imagePullSecrets().toString())
-                            .hex());
-        }
-        declaration
-                .podIds()
-                .ifPresent(ids -> annotations.merge(
-                        OPTIONS,
-                        Fingerprint.of(ids.text()).hex(),
-                        (others, own) -> Fingerprint.of(others, own).hex()));
+        declaration.podOptions().digest().ifPresent(digest -> annotations.put(OPTIONS, digest));
         return annotations;
     }
 
@@ -176,7 +160,7 @@ public final class SpecResolver {
             problems.add("spec.replicasPerShard is " + declaration.replicasPerShard() + ", allowed is 0 or more");
         }
         declaration.conventions().faults().forEach(problems::add);
-        declaration.podIds().ifPresent(ids -> ids.byField().forEach(this::checkId));
+        declaration.podOptions().faults().forEach(problems::add);
         long annotated = declaration.podAnnotations().entrySet().stream()
                 .mapToLong(entry ->
                         (long) entry.getKey().length() + entry.getValue().length())
@@ -190,13 +174,6 @@ public final class SpecResolver {
                 problems.add("spec.podAnnotations has '" + annotation + "', but the prefix " + RESERVED_PREFIX
                         + " is reserved for the operator");
             }
-        }
-    }
-
-    private void checkId(String field, long id) {
-        if (!PodIds.isAllowed(id)) {
-            problems.add("spec.securityContext." + field + " is " + id
-                    + ", allowed is 1 to 2147483647, because no pod may run as root");
         }
     }
 

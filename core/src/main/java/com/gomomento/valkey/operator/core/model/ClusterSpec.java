@@ -15,6 +15,7 @@ import java.util.SortedMap;
  * @param placement where members may run
  * @param acl client users; if empty, the default user stays open to everybody
  * @param podAnnotations annotations that every pod gets unchanged
+ * @param podOptions the plain fields of pods, without values that Kubernetes would refuse
  * @param endpoint how clients reach it
  */
 @RecordBuilder
@@ -27,6 +28,7 @@ public record ClusterSpec(
         Placement placement,
         List<AclUser> acl,
         SortedMap<String, String> podAnnotations,
+        PodOptions podOptions,
         Endpoint endpoint)
         implements ClusterSpecBuilder.With {
 
@@ -45,9 +47,7 @@ public record ClusterSpec(
 
     /** Returns a copy with other directives. */
     public ClusterSpec withDirectives(SortedMap<String, String> directives) {
-        return withServer(new ServerSpec(server.image(), server.version(), server.resources(), directives)
-                .withExporter(server.exporter())
-                .withSidecars(server.sidecars()));
+        return withServer(server.withDirectives(directives).withIgnored(List.of()));
     }
 
     /** Returns the number of members per shard: the primary and its replicas. */

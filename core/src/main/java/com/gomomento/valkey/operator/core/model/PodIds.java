@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.model;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,22 +19,28 @@ public record PodIds(long runAsUser, long runAsGroup, long fsGroup) {
     /** The user and the group of the server in the official images. */
     public static final PodIds DEFAULT = new PodIds(999, 999, 999);
 
-    /** The annotation in which a pod notes its {@link #text}. It is missing if the cluster has no {@code spec.securityContext}. */
-    public static final String ANNOTATION = "valkey.gomomento.com/ids";
-
     /** Returns the ids by the names that they have in a pod's {@code securityContext}. */
     public SortedMap<String, Long> byField() {
         return new TreeMap<>(Map.of("runAsUser", runAsUser, "runAsGroup", runAsGroup, "fsGroup", fsGroup));
     }
 
     /** True if Kubernetes takes this id, and it is not that of root. */
-    public static boolean isAllowed(long id) {
+    private static boolean isAllowed(long id) {
         return id >= 1 && id <= Integer.MAX_VALUE;
     }
 
     /** True if all three ids are allowed. */
     public boolean isUsable() {
         return isAllowed(runAsUser) && isAllowed(runAsGroup) && isAllowed(fsGroup);
+    }
+
+    /** Returns a sentence for each id that is not allowed. */
+    List<String> faults() {
+        return byField().entrySet().stream()
+                .filter(id -> !isAllowed(id.getValue()))
+                .map(id -> "spec.securityContext." + id.getKey() + " is " + id.getValue()
+                        + ", allowed is 1 to 2147483647, because no pod may run as root")
+                .toList();
     }
 
     /** Returns the three ids, separated by colons. */

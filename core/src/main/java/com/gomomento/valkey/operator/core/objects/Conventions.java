@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.objects;
 
+import com.gomomento.valkey.operator.core.model.ObjectNames;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,34 +9,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
- * The labels, annotations and ServiceAccount that a company's policies may demand for all objects of a cluster.
+ * The labels and annotations that a company's policies may demand for all objects of a cluster.
  *
  * @param common {@code spec.commonLabels} and {@code spec.commonAnnotations}, as the user wrote them
- * @param serviceAccount {@code spec.serviceAccountName}
  */
-public record Conventions(Metadata common, Optional<String> serviceAccount) {
+public record Conventions(Metadata common) {
 
     /** No field is set. */
-    public static final Conventions NONE = new Conventions(Metadata.NONE, Optional.empty());
-
-    /** Annotation of a pod: its {@code serviceAccountName}. Missing if it has the namespace's default. */
-    public static final String SERVICE_ACCOUNT = Markers.PREFIX + "service-account";
+    public static final Conventions NONE = new Conventions(Metadata.NONE);
 
     /** This many labels are allowed, and as many annotations. */
     public static final int MOST = 32;
 
     /** The limit for an annotation's value, in characters. All annotations together take half of what Kubernetes allows an object. */
     private static final int LONGEST_VALUE = 4096;
-
-    private static final String DNS_LABEL = "[a-z0-9](?:[-a-z0-9]*[a-z0-9])?";
-    private static final String DNS_NAME = "(?=[^/]{1,253}(?:/|$))" + DNS_LABEL + "(?:\\." + DNS_LABEL + ")*";
-    private static final String WORD = "[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?";
-    private static final Pattern NAME = Pattern.compile("(?:" + DNS_NAME + "/)?" + WORD);
-    private static final Pattern LABEL_VALUE = Pattern.compile("(?:" + WORD + ")?");
-    private static final Pattern ACCOUNT = Pattern.compile("(?!.*/)" + DNS_NAME);
 
     /** Selectors, the operator's watches and kube-proxy find objects by these. */
     private static final Set<String> RESERVED_LABELS = Set.of(
@@ -55,10 +44,6 @@ public record Conventions(Metadata common, Optional<String> serviceAccount) {
         List<String> faults = new ArrayList<>();
         addFaults(faults, "spec.commonLabels", common.labels(), true);
         addFaults(faults, "spec.commonAnnotations", common.annotations(), false);
-        if (serviceAccount.isPresent() && !ACCOUNT.matcher(serviceAccount.get()).matches()) {
-            faults.add("spec.serviceAccountName is " + quote(serviceAccount.get())
-                    + ", allowed are up to 253 lower-case letters, digits, '-' and '.'");
-        }
         return List.copyOf(faults);
     }
 
@@ -66,9 +51,7 @@ public record Conventions(Metadata common, Optional<String> serviceAccount) {
     public Conventions usable() {
         return equals(NONE)
                 ? this
-                : new Conventions(
-                        new Metadata(usable(common.labels(), true), usable(common.annotations(), false)),
-                        serviceAccount.filter(ACCOUNT.asMatchPredicate()));
+                : new Conventions(new Metadata(usable(common.labels(), true), usable(common.annotations(), false)));
     }
 
     private static SortedMap<String, String> usable(SortedMap<String, String> entries, boolean labels) {
@@ -86,7 +69,8 @@ public record Conventions(Metadata common, Optional<String> serviceAccount) {
             return;
         }
         for (Map.Entry<String, String> entry : entries.entrySet()) {
-            fault(entry, labels).ifPresent(why -> faults.add(field + " has " + quote(entry.getKey()) + why));
+            fault(entry, labels)
+                    .ifPresent(why -> faults.add(field + " has " + ObjectNames.quote(entry.getKey()) + why));
         }
     }
 
@@ -94,19 +78,15 @@ public record Conventions(Metadata common, Optional<String> serviceAccount) {
         if (isReserved(entry.getKey())) {
             return Optional.of(", which is reserved for the operator");
         }
-        if (!NAME.matcher(entry.getKey()).matches()) {
+        if (!ObjectNames.isKey(entry.getKey())) {
             return Optional.of(", allowed is a name such as team or example.com/team");
         }
-        if (label && !LABEL_VALUE.matcher(entry.getValue()).matches()) {
-            return Optional.of(" with the value " + quote(entry.getValue())
+        if (label && !ObjectNames.isLabelValue(entry.getValue())) {
+            return Optional.of(" with the value " + ObjectNames.quote(entry.getValue())
                     + ", allowed are up to 63 letters and digits, with '-', '_' or '.' between them");
         }
         return entry.getValue().length() > LONGEST_VALUE
                 ? Optional.of(" with a value of more than " + LONGEST_VALUE + " characters")
                 : Optional.empty();
-    }
-
-    private static String quote(String text) {
-        return "'" + text.substring(0, Math.min(text.length(), 80)).replaceAll("\\p{C}", "?") + "'";
     }
 }

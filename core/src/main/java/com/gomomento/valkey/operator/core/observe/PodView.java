@@ -30,7 +30,7 @@ import java.util.SortedMap;
  * @param ip {@code status.podIP}
  * @param createdAt {@code metadata.creationTimestamp}
  * @param template fingerprint of the inputs that the pod was created from. It comes from an annotation or, without one,
- *     from the pod's own spec: {@link com.gomomento.valkey.operator.core.plan.ServerConfig#template(String, String,
+ *     from the pod's own spec: {@link com.gomomento.valkey.operator.core.plan.PodRecipe#template(String, String,
  *     String, com.gomomento.valkey.operator.core.model.Placement)}
  * @param image image of the server's container
  * @param trouble why the pod is not running, in the words of Kubernetes

@@ -166,11 +166,9 @@ public sealed interface KubernetesAction extends Action {
         /** Returns the annotations of the new pod: the user's own, and the operator's, which win. */
         public SortedMap<String, String> annotations() {
             SortedMap<String, String> annotations = new TreeMap<>(spec.podAnnotations());
+            annotations.putAll(PodRecipe.of(spec).notes());
+            // A pod that starts from a volume may have a wider placement than its template says.
             annotations.put(Markers.TEMPLATE, template.hex());
-            annotations.put(Markers.ORIGIN, ServerConfig.origin(spec).hex());
-            annotations.put(Markers.IMAGE, spec.server().image());
-            annotations.putAll(ServerConfig.madeWith(spec));
-            annotations.put(Markers.DIRECTIVES, ServerConfig.directives(spec));
             annotations.put(Markers.ACCESS, aclFile.hex());
             annotations.put(Markers.AVOIDS, String.join(" ", avoids));
             unwritable.ifPresent(images -> annotations.put(Markers.REPLACES_UNWRITABLE, images.hex()));

@@ -328,7 +328,8 @@ public final class Planner {
     private static boolean isAccepted(Situation declared, Draft draft) {
         return draft.reasons().stream().noneMatch(reason -> reason.kind() == Reason.Kind.INPUT)
                 && declared.inputs()
-                        .directivesForNew()
+                        .recipe()
+                        .directives()
                         .equals(declared.inputs().directives().wishText());
     }
 
@@ -337,7 +338,9 @@ public final class Planner {
         boolean changed = !ledger.refusals().isEmpty()
                 && valid.flatMap(spec -> ledger.lastGood()
                                 .filter(old -> old.generation() != spec.generation()
-                                        || !ServerConfig.template(old).equals(ServerConfig.template(spec))))
+                                        || !PodRecipe.of(old)
+                                                .template()
+                                                .equals(PodRecipe.of(spec).template())))
                         .isPresent();
         if (!changed) {
             return ledger;

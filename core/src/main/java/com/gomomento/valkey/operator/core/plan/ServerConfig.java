@@ -7,10 +7,7 @@ import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.directive.ModuleLine;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
-import com.gomomento.valkey.operator.core.model.Exporter;
-import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
-import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.ServiceName;
@@ -19,12 +16,9 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import com.gomomento.valkey.operator.core.plan.note.Defaults;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
-import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
 import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.plan.note.NodeTimeout;
 import com.gomomento.valkey.operator.core.plan.note.PingPeriod;
-import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
-import com.gomomento.valkey.operator.core.plan.note.TemplateNote;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import java.math.BigDecimal;
@@ -77,9 +71,6 @@ public final class ServerConfig {
 
     /** Port of the cluster bus. */
     public static final int BUS_PORT = 16379;
-
-    /** The share of the memory for data in pods that don't note one. */
-    private static final int EARLIER_DATA_PERCENT = 75;
 
     /**
      * How far a replica may be behind when it takes over. Clients wait until it has received the rest, which a link carries in a
@@ -269,33 +260,6 @@ public final class ServerConfig {
                 .orElse(MemoryBudget.dataBytes(spec.server().resources()));
     }
 
-    /** Returns the user's directives, a line each, as a new pod notes them. */
-    public static String directives(ClusterSpec spec) {
-        return Directives.of(spec.server().directives()).text();
-    }
-
-    /** Returns the annotations by which a pod notes its resources, its exporter, its sidecars and where it may run. */
-    public static SortedMap<String, String> madeWith(ClusterSpec spec) {
-        SortedMap<String, String> annotations = new TreeMap<>(Map.of(Markers.RESOURCES, resources(spec)));
-        int dataPercent = spec.server().resources().dataPercent();
-        if (dataPercent != EARLIER_DATA_PERCENT) {
-            annotations.put(Markers.DATA_PERCENT, Integer.toString(dataPercent));
-        }
-        String placement = PlacementNote.text(spec.placement());
-        if (!placement.isEmpty()) {
-            annotations.put(Markers.PLACEMENT, placement);
-        }
-        spec.server().exporter().ifPresent(exporter -> annotations.put(Markers.EXPORTER, ExporterNote.text(exporter)));
-        TemplateNote.sidecars(spec.server()).ifPresent(digest -> annotations.put(Markers.SIDECARS, digest));
-        return annotations;
-    }
-
-    /** Returns CPU and memory as the user wrote them, and the memory in bytes, as a pod notes them. */
-    public static String resources(ClusterSpec spec) {
-        Resources resources = spec.server().resources();
-        return resources.cpuNote() + " " + resources.memory() + " " + resources.memoryBytes();
-    }
-
     /** Returns the limits that Kubernetes makes of these quantities. It rounds fractions up. */
     public static PodView.Limits limits(String cpu, String memory) {
         return new PodView.Limits(
@@ -308,24 +272,11 @@ public final class ServerConfig {
         return pod.sizing()
                 .map(PodView.Sizing::inForce)
                 .or(pod::limits)
-                .or(() -> resources(pod).map(made -> limits(made.cpu(), made.memory())));
+                .or(() -> PodRecipe.resources(pod).map(made -> limits(made.cpu(), made.memory())));
     }
 
     private static long whole(BigDecimal amount) {
         return amount.setScale(0, RoundingMode.UP).longValueExact();
-    }
-
-    /** Returns the resources that a pod was made with, if it notes them. */
-    public static Optional<Resources> resources(PodView pod) {
-        return Optional.ofNullable(pod.annotations().get(Markers.RESOURCES))
-                .map(text -> text.split(" ", -1))
-                .filter(parts -> parts.length == 3 && Check.isDigits(parts[2], 18))
-                .map(parts -> Resources.noted(parts[0], parts[1], Long.parseLong(parts[2]), dataPercent(pod)));
-    }
-
-    private static int dataPercent(PodView pod) {
-        String noted = pod.annotations().getOrDefault(Markers.DATA_PERCENT, "");
-        return Check.isDigits(noted, 2) && !noted.startsWith("0") ? Integer.parseInt(noted) : EARLIER_DATA_PERCENT;
     }
 
     /** Returns the names of the directives that a pod's server is asked for. They are the user's, and those that the operator sets. */
@@ -380,41 +331,6 @@ public final class ServerConfig {
     }
 
     /**
-     * Returns the fingerprint of what only another pod can change. The user's directives are not in it, because servers take most
-     * of them at run time (see {@link Markers#DIRECTIVES}). What the operator adds by itself is not in it either, so that an
-     * upgrade of the operator replaces no pod.
-     */
-    public static Fingerprint template(ClusterSpec spec) {
-        return TemplateNote.of(spec, TemplateNote.sidecars(spec.server()));
-    }
-
-    /**
-     * Like {@link #template(ClusterSpec)}, from the values in a pod. The API server writes some of them in other words, which
-     * gives the same fingerprint.
-     */
-    public static Fingerprint template(String image, String cpu, String memory, Placement placement) {
-        return TemplateNote.of(image, cpu, memory, placement, Optional.empty(), Optional.empty());
-    }
-
-    /**
-     * Returns the fingerprint of what else a pod is made from. No server that runs is replaced because of these:
-     *
-     * <ol>
-     *   <li>the version that its image is said to hold, from which its arguments follow;
-     *   <li>the spread over zones;
-     *   <li>the user's annotations, by which other programs may change the pod;
-     *   <li>the TLS Secret.
-     * </ol>
-     */
-    public static Fingerprint origin(ClusterSpec spec) {
-        return Fingerprint.of(
-                spec.server().version().toString(),
-                spec.placement().zoneSpread().name(),
-                spec.podAnnotations()
-                        + spec.endpoint().tlsSecret().map(Fingerprint::hex).orElse(""));
-    }
-
-    /**
      * True if a replica whose link has been down for this long still stands for election. Otherwise its data is too old. Source:
      * {@code cluster-replica-validity-factor} in the server's own valkey.conf. With a factor of 0 the replica always stands.
      */
@@ -453,12 +369,7 @@ public final class ServerConfig {
                 : List.of();
     }
 
-    /** Returns the exporter that a pod was made with. */
-    public static Optional<Exporter> exporter(PodView pod) {
-        return ExporterNote.parse(pod.annotations().getOrDefault(Markers.EXPORTER, ""));
-    }
-
-    /** Returns the values in a text of {@link #directives(ClusterSpec)}, by name. */
+    /** Returns the values in a text of {@link PodRecipe#directives}, by name. */
     public static SortedMap<String, String> parseDirectives(String text) {
         return Directives.parse(text).values();
     }

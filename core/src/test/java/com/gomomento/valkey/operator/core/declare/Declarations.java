@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.declare.Catalog.Usable;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.PodIds;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
@@ -105,7 +106,7 @@ final class Declarations {
                 .tolerations(tolerations)
                 .podAnnotations(podAnnotations)
                 .overrides(overrides)
-                .podIds(podIds)
+                .podOptions(PodOptions.NONE.withIds(podIds))
                 .build()
                 .withReach(reach);
     }

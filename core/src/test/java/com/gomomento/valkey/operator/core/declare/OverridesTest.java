@@ -7,7 +7,7 @@ import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.note.ServerNote;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +115,8 @@ class OverridesTest {
         assertThat(unlimited.server().resources())
                 .extracting(Resources::cpu, Resources::cpuRequest)
                 .containsExactly(Resources.NONE, "500m");
-        assertThat(ServerConfig.template(unlimited)).isNotEqualTo(ServerConfig.template(limited));
+        assertThat(PodRecipe.of(unlimited).template())
+                .isNotEqualTo(PodRecipe.of(limited).template());
         assertThat(ServerNote.parse(ServerNote.text(unlimited.server()))).isEqualTo(unlimited.server());
     }
 

@@ -8,11 +8,13 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import java.util.List;
 import java.util.Locale;
@@ -47,6 +49,7 @@ class SpecResolverTest {
                         Placement.ANYWHERE,
                         List.of(),
                         new TreeMap<>(),
+                        PodOptions.NONE,
                         Endpoint.PLAIN));
     }
 
@@ -223,7 +226,7 @@ class SpecResolverTest {
                                     "line of %s; the user's file, which overrides it, is included in line %s",
                                     directive, user)
                             .isLessThan(user);
-                    assertThat(ServerConfig.directives(spec)).isEqualTo(directive + " 77\n");
+                    assertThat(PodRecipe.of(spec).directives()).isEqualTo(directive + " 77\n");
                 }
                 case Resolution.Unusable(String sentence) ->
                     assertThat(sentence).contains("'" + directive + "'");
@@ -251,7 +254,7 @@ class SpecResolverTest {
     @Test
     void writesAnEmptyValueSoThatTheServerReadsIt() {
         world.directives(Map.of("notify-keyspace-events", ""));
-        assertThat(ServerConfig.directives(spec())).isEqualTo("notify-keyspace-events \"\"\n");
+        assertThat(PodRecipe.of(spec()).directives()).isEqualTo("notify-keyspace-events \"\"\n");
     }
 
     @ParameterizedTest

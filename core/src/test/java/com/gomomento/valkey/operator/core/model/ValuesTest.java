@@ -119,6 +119,7 @@ class ValuesTest {
                 Placement.ANYWHERE,
                 List.of(),
                 new TreeMap<>(),
+                PodOptions.NONE,
                 Endpoint.PLAIN);
     }
 

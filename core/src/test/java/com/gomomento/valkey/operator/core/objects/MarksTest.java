@@ -63,19 +63,15 @@ class MarksTest {
 
     @Test
     void unusableValuesAreNamedAndLeftOut() {
-        Conventions written = new Conventions(
-                Metadata.of(
-                        Map.of("team", "shop", "x", "a b", Markers.MANAGED_BY, "Helm", "a..b/c", ""),
-                        Map.of("a,\nb", "", "long", "x".repeat(4097))),
-                Optional.of("shop/valkey"));
+        Conventions written = new Conventions(Metadata.of(
+                Map.of("team", "shop", "x", "a b", Markers.MANAGED_BY, "Helm", "a..b/c", ""),
+                Map.of("a,\nb", "", "long", "x".repeat(4097))));
 
         assertThat(written.faults())
-                .hasSize(6)
+                .hasSize(5)
                 .anyMatch(fault -> fault.startsWith("spec.commonAnnotations has 'a,?b', allowed is"));
-        assertThat(written.usable())
-                .isEqualTo(new Conventions(Metadata.of(Map.of("team", "shop"), Map.of()), Optional.empty()));
-        assertThat(new Conventions(Metadata.of(Map.of("a.example.com/B_c", ""), Map.of()), Optional.of("a.b-c"))
-                        .faults())
+        assertThat(written.usable()).isEqualTo(new Conventions(Metadata.of(Map.of("team", "shop"), Map.of())));
+        assertThat(new Conventions(Metadata.of(Map.of("a.example.com/B_c", ""), Map.of())).faults())
                 .isEmpty();
     }
 

@@ -258,8 +258,8 @@ class DirectivesTest {
     }
 
     private static void keepPods(Scene scene) {
-        scene.nodes.forEach(node ->
-                node.template = Optional.of(ServerConfig.template(scene.spec()).hex()));
+        scene.nodes.forEach(node -> node.template =
+                Optional.of(PodRecipe.of(scene.spec()).template().hex()));
     }
 
     @Test

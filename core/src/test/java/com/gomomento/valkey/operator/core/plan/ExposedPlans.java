@@ -66,6 +66,7 @@ final class ExposedPlans {
                 inside.placement(),
                 inside.acl(),
                 inside.podAnnotations(),
+                inside.podOptions(),
                 new Endpoint("cluster.local", Optional.empty(), Optional.empty(), reach));
         KubernetesView view = seen.kubernetes()
                 .withClientObjects(ClientObjects.of(objects.stream()

@@ -77,7 +77,7 @@ class FailedCreationTest {
 
     private static Scene failedAsItWasMade() {
         Scene scene = Scene.of(3, 0).withFreshNodes();
-        String origin = ServerConfig.origin(scene.spec()).hex();
+        String origin = PodRecipe.of(scene.spec()).origin().hex();
         scene.nodes.forEach(node -> {
             node.origin = Optional.of(origin);
             node.createdAt = Scene.NOW;

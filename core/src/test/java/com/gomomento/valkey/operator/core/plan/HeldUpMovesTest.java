@@ -30,7 +30,7 @@ class HeldUpMovesTest {
     private void outdate(SceneNode node) {
         String now = scene.version;
         scene.version = "9.1.1";
-        node.template = Optional.of(ServerConfig.template(scene.spec()).hex());
+        node.template = Optional.of(PodRecipe.of(scene.spec()).template().hex());
         scene.version = now;
     }
 

@@ -115,8 +115,8 @@ class LessMemoryTest {
     private static void madeWith(Scene scene, SceneNode node, int mebibytes) {
         Resources wished = scene.resources;
         resources(scene, mebibytes);
-        node.template = Optional.of(ServerConfig.template(scene.spec()).hex());
-        node.resources = Optional.of(ServerConfig.resources(scene.spec()));
+        node.template = Optional.of(PodRecipe.of(scene.spec()).template().hex());
+        node.resources = Optional.of(PodRecipe.of(scene.spec()).resourcesNote());
         node.maxBytes = mebibytes * MIB / 100 * 75;
         scene.resources = wished;
     }
@@ -196,7 +196,7 @@ class LessMemoryTest {
                     pod.replaces = Optional.of(lost.name);
                     pod.createdAt = scene.now;
                     pod.template = Optional.of(made.template().hex());
-                    pod.resources = Optional.of(ServerConfig.resources(made.spec()));
+                    pod.resources = Optional.of(PodRecipe.of(made.spec()).resourcesNote());
                     tried = Optional.of(pod);
                 }
             }

@@ -78,7 +78,7 @@ class ModulesTest {
 
         assertThat(plan.status().state()).isEqualTo(ClusterState.INVALID);
         assertThat(plan.status().message()).contains("would drop the module json, which");
-        assertThat(ServerConfig.directives(only(plan, CreateMember.class).spec()))
+        assertThat(PodRecipe.of(only(plan, CreateMember.class).spec()).directives())
                 .isEqualTo(note);
     }
 
@@ -87,11 +87,11 @@ class ModulesTest {
         for (String other : List.of(UNNAMED, JSON.replace("/lib", "/opt"))) {
             scene.nodes.forEach(node -> runs(node, JSON, "json"));
             wish(other);
-            assertThat(ServerConfig.directives(only(plan(), CreateMember.class).spec()))
+            assertThat(PodRecipe.of(only(plan(), CreateMember.class).spec()).directives())
                     .isEqualTo(other);
             scene.nodes.forEach(node -> runs(node, other, "json"));
             wish(JSON);
-            assertThat(ServerConfig.directives(only(plan(), CreateMember.class).spec()))
+            assertThat(PodRecipe.of(only(plan(), CreateMember.class).spec()).directives())
                     .isEqualTo(JSON);
         }
     }

@@ -18,8 +18,8 @@ class NoResourcesTest {
     private void change(Resources from, Resources to) {
         scene.resources = from;
         for (SceneNode node : scene.nodes) {
-            node.template = Optional.of(ServerConfig.template(scene.spec()).hex());
-            node.resources = Optional.of(ServerConfig.resources(scene.spec()));
+            node.template = Optional.of(PodRecipe.of(scene.spec()).template().hex());
+            node.resources = Optional.of(PodRecipe.of(scene.spec()).resourcesNote());
             node.maxBytes = from.limitsMemory() ? ServerConfig.maxmemory(scene.spec()) : 0;
         }
         scene.resources = to;

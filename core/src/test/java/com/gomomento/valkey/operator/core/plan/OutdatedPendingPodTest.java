@@ -41,7 +41,7 @@ class OutdatedPendingPodTest {
     private static void outdate(Scene scene, SceneNode node) {
         String now = scene.version;
         scene.version = "9.1.1";
-        node.template = Optional.of(ServerConfig.template(scene.spec()).hex());
+        node.template = Optional.of(PodRecipe.of(scene.spec()).template().hex());
         scene.version = now;
     }
 
@@ -133,7 +133,7 @@ class OutdatedPendingPodTest {
     @Test
     void aSuccessorThatCantStartGivesItsSeatUpWhenTheOldMemberDiesToo() {
         Scene doubted = Scene.active(3, 1);
-        String earlier = ServerConfig.template(doubted.spec()).hex();
+        String earlier = PodRecipe.of(doubted.spec()).template().hex();
         doubted.nodes.forEach(node -> node.template = Optional.of(earlier));
         doubted.version = "9.1.3";
         SceneNode successor = inPlaceOf(doubted, doubted.node(0, 1));

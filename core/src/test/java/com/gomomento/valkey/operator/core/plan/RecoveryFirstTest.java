@@ -138,7 +138,9 @@ class RecoveryFirstTest {
         world.pods.pend(member, new PodView.Unschedulable("node(s) had untolerated taint"));
 
         assertThat(zones(member.spec().placement())).containsExactly("a", "b");
-        assertThat(member.template()).as("it is moved later").isNotEqualTo(ServerConfig.template(scene.spec()));
+        assertThat(member.template())
+                .as("it is moved later")
+                .isNotEqualTo(PodRecipe.of(scene.spec()).template());
         assertThat(deletedPods(world.stepAfter(60))).isEmpty();
         assertThat(deletedPods(world.stepAfter(300))).containsExactly(member.name());
     }

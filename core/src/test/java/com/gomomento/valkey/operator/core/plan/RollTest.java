@@ -242,7 +242,8 @@ class RollTest {
         assertThat(only(plan, ValkeyAction.SetDirectives.class).changes()).isEqualTo(Map.of("maxmemory", "64mb"));
         assertThat(actions(plan, KubernetesAction.MarkPod.class))
                 .hasSize(4)
-                .allMatch(mark -> ServerConfig.resources(scene.spec())
+                .allMatch(mark -> PodRecipe.of(scene.spec())
+                        .resourcesNote()
                         .equals(mark.annotations().get(Markers.RESOURCES)))
                 .allMatch(mark ->
                         mark.labels().equals(Map.of(Markers.NODE, mark.name().value())));
@@ -284,7 +285,7 @@ class RollTest {
         Scene scene = Scene.active(2, 1);
         SceneNode node = scene.node(1, 1);
         node.ofOldRelease = true;
-        node.template = Optional.of(ServerConfig.template(
+        node.template = Optional.of(PodRecipe.template(
                         "docker.io/valkey/valkey:8.1.1",
                         scene.spec().server().resources().cpu(),
                         scene.spec().server().resources().memory(),

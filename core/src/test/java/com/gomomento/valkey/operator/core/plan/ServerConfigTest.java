@@ -26,7 +26,7 @@ class ServerConfigTest {
     private static Fingerprint template(String cpu, String memory, List<String> zones, Toleration... tolerations) {
         Placement placement =
                 new Placement(zones, ZoneSpread.BEST_EFFORT, Map.of("disk", "fast"), List.of(tolerations));
-        return ServerConfig.template("valkey:9.1.2", cpu, memory, placement);
+        return PodRecipe.template("valkey:9.1.2", cpu, memory, placement);
     }
 
     /** For instance zones in another order, or {@code 1000m} for {@code 1}. */
@@ -53,10 +53,12 @@ class ServerConfigTest {
     @Test
     void serversLogToStandardOutputAtTheirOwnLevelUnlessTheUserSetsOne() {
         Scene scene = Scene.active(1, 0);
-        assertThat(ServerConfig.file() + ServerConfig.arguments(scene.spec()) + ServerConfig.directives(scene.spec()))
+        assertThat(ServerConfig.file()
+                        + ServerConfig.arguments(scene.spec())
+                        + PodRecipe.of(scene.spec()).directives())
                 .doesNotContain("logfile", "loglevel");
         scene.directives.put("loglevel", "verbose");
-        assertThat(ServerConfig.directives(scene.spec())).containsPattern("(?m)^loglevel \"?verbose");
+        assertThat(PodRecipe.of(scene.spec()).directives()).containsPattern("(?m)^loglevel \"?verbose");
     }
 
     @Test

@@ -44,9 +44,9 @@ class SidecarsTest {
     private void madeWith(SceneNode node, List<Sidecar> sidecars) {
         ClusterSpec spec = scene.spec();
         node.sidecars = Optional.of(sidecars);
-        node.template =
-                Optional.of(ServerConfig.template(spec.withServer(spec.server().withSidecars(sidecars)))
-                        .hex());
+        node.template = Optional.of(PodRecipe.of(spec.withServer(spec.server().withSidecars(sidecars)))
+                .template()
+                .hex());
     }
 
     private void changeTo(String image) {
@@ -193,7 +193,7 @@ class SidecarsTest {
         PodView.Limits limits = ServerConfig.limits("1", "100Mi");
         for (SceneNode node : scene.nodes) {
             madeWith(node, scene.sidecars);
-            node.resources = Optional.of(ServerConfig.resources(scene.spec()));
+            node.resources = Optional.of(PodRecipe.of(scene.spec()).resourcesNote());
             node.sizing = Optional.of(new PodView.Sizing(limits, limits, Optional.empty()));
         }
         scene.resources = new Resources("2", "100Mi", 100L << 20);

@@ -108,7 +108,7 @@ class SpecInForceTest {
 
     @Test
     void aFaultThatOnlyARuleFindsGivesUpNoVolumeEither() {
-        String template = ServerConfig.template(scene.spec()).hex();
+        String template = PodRecipe.of(scene.spec()).template().hex();
         scene.nodes.forEach(node -> node.template = Optional.of(template));
         scene.generation++;
         scene.version = "8.1.1";

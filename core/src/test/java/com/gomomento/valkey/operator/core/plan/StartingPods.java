@@ -16,7 +16,7 @@ record StartingPods(VolumeScene world) {
         Scene scene = world.scene;
         scene.nodes.forEach(node -> {
             node.annotations = Optional.of(node.pod().orElseThrow().annotations());
-            node.template = Optional.of(ServerConfig.template(scene.spec()).hex());
+            node.template = Optional.of(PodRecipe.of(scene.spec()).template().hex());
         });
     }
 

@@ -58,7 +58,7 @@ class UnprovenSpecTest {
 
         @BeforeEach
         void wish() {
-            earlier = ServerConfig.template(scene.spec()).hex();
+            earlier = PodRecipe.of(scene.spec()).template().hex();
             scene.nodes.stream().filter(node -> node != first).forEach(node -> node.template = Optional.of(earlier));
             scene.version = "9.1.3";
             first.trouble = Optional.of(new PodView.Waiting("ErrImagePull", "not found"));
@@ -232,8 +232,8 @@ class UnprovenSpecTest {
     void aLostReplicaElsewhereIsMadeWithTheEarlierMemoryWhileNoMachineHasWhatIsWished() {
         ClusterSpec earlier = scene.spec();
         scene.nodes.stream().filter(node -> node != first).forEach(node -> {
-            node.template = Optional.of(ServerConfig.template(earlier).hex());
-            node.resources = Optional.of(ServerConfig.resources(earlier));
+            node.template = Optional.of(PodRecipe.of(earlier).template().hex());
+            node.resources = Optional.of(PodRecipe.of(earlier).resourcesNote());
         });
         scene.resources = new Resources("1", "900Gi", 900L << 30);
         first.phase = PodView.Phase.PENDING;
@@ -265,7 +265,7 @@ class UnprovenSpecTest {
                                 OptionalLong.empty())));
         ClusterSpec earlier = scene.spec();
         scene.nodes.stream().filter(node -> node != first).forEach(node -> {
-            node.template = Optional.of(ServerConfig.template(earlier).hex());
+            node.template = Optional.of(PodRecipe.of(earlier).template().hex());
             node.placement = Optional.of(earlier.placement());
         });
         scene.placement = new Placement(List.of("eu-1z"), ZoneSpread.BEST_EFFORT, Map.of(), List.of());
@@ -327,7 +327,7 @@ class UnprovenSpecTest {
     void aPodThatWaitsForAZoneIsMadeAnewOnceTheSpreadIsRelaxed() {
         Scene scene = Scene.active(3, 1);
         scene.placement = new Placement(List.of(), ZoneSpread.REQUIRED, Map.of(), List.of());
-        String origin = ServerConfig.origin(scene.spec()).hex();
+        String origin = PodRecipe.of(scene.spec()).origin().hex();
         SceneNode lost = scene.node(1, 1);
         SceneNode waiting = scene.add(1, 1);
         waiting.replaces = Optional.of(lost.name);
@@ -346,7 +346,7 @@ class UnprovenSpecTest {
         Scene scene = Scene.active(3, 1);
         scene.nodes.forEach(node -> Plans.outdate(scene, node));
         scene.placement = new Placement(List.of(), ZoneSpread.REQUIRED, Map.of(), List.of());
-        String origin = ServerConfig.origin(scene.spec()).hex();
+        String origin = PodRecipe.of(scene.spec()).origin().hex();
         SceneNode waiting = scene.add(0, 1);
         waiting.replaces = Optional.of(scene.nodes.get(1).name);
         waiting.blocked(new PodView.Unschedulable(
@@ -360,7 +360,7 @@ class UnprovenSpecTest {
     @Test
     void aPodOfAKeptReleaseThatWaitsForRoomIsNotMadeAnewAgainAndAgain() {
         Scene scene = Scene.active(3, 1);
-        String before = ServerConfig.template(scene.spec()).hex();
+        String before = PodRecipe.of(scene.spec()).template().hex();
         scene.nodes.forEach(node -> node.template = Optional.of(before));
         scene.version = "8.1.1";
         SceneNode lost = scene.node(1, 1).vanished();

@@ -202,6 +202,7 @@ final class VolumeScene {
                 spec.placement(),
                 spec.acl(),
                 spec.podAnnotations(),
+                spec.podOptions(),
                 new Endpoint(Endpoint.PLAIN.dnsDomain(), Optional.empty(), Optional.empty(), reach));
     }
 

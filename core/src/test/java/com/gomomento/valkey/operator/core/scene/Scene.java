@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
@@ -196,6 +197,7 @@ public final class Scene {
                 placement,
                 users,
                 podAnnotations,
+                PodOptions.NONE,
                 Endpoint.PLAIN);
     }
 

@@ -18,6 +18,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
 import java.time.Duration;
@@ -187,7 +188,7 @@ public final class SceneNode {
     /** Its pod stays as the present spec makes it, when the spec changes. */
     public void keepPresentSpec() {
         annotations = Optional.of(new TreeMap<>(new ScenePod(scene, this).annotations()));
-        template = Optional.of(ServerConfig.template(scene.spec()).hex());
+        template = Optional.of(PodRecipe.of(scene.spec()).template().hex());
     }
 
     /** Ended by itself. */

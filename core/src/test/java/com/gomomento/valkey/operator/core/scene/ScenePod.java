@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.Sidecar;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
@@ -33,7 +34,7 @@ record ScenePod(Scene scene, SceneNode node) {
         }
         boolean running = node.phase == PodView.Phase.RUNNING;
         String fingerprint = node.template.orElseGet(
-                () -> ServerConfig.template(scene.spec()).hex());
+                () -> PodRecipe.of(scene.spec()).template().hex());
         return Optional.of(
                 PodView.builder(node.name, node.podUid, "1", Scene.shard(node.shard), node.phase, node.createdAt)
                         .ready(node.ready && running)
@@ -70,7 +71,7 @@ record ScenePod(Scene scene, SceneNode node) {
         }
         SortedMap<String, String> annotations = Scene.sorted(Map.of(
                 Markers.RESOURCES,
-                node.resources.orElseGet(() -> ServerConfig.resources(scene.spec())),
+                node.resources.orElseGet(() -> PodRecipe.of(scene.spec()).resourcesNote()),
                 Markers.DATA_PERCENT,
                 Integer.toString(scene.resources.dataPercent()),
                 Markers.DIRECTIVES,

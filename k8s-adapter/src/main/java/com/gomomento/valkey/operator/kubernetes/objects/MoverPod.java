@@ -98,7 +98,7 @@ public final class MoverPod {
                 .addToAdditionalProperties("volumeMounts", files.mounts());
         new TreeMap<>(environment).forEach((name, value) -> container.addToEnv(PodParts.variable(name, value)));
         PodSpecBuilder spec = PodParts.spec(GRACE_SECONDS, owner.podOptions())
-                .withSecurityContext(PodParts.securityWithClaim(PodTemplate.ids(owner, fixedIds)))
+                .withSecurityContext(PodParts.securityWithClaim(PodParts.ids(owner.podOptions(), fixedIds)))
                 // The zones of the servers do not apply, because a store's volume may be in another one.
                 .withAffinity(PodPlacement.affinityOfMover(avoids))
                 .withNodeSelector(owner.nodeSelector())
@@ -131,7 +131,7 @@ public final class MoverPod {
         annotations.putAll(notes);
         Sidecars.optOut(owner, labels, annotations);
         if (!spec.hasServiceAccountName()) {
-            owner.conventions().usable().serviceAccount().ifPresent(spec::withServiceAccountName);
+            owner.podOptions().usable().serviceAccount().ifPresent(spec::withServiceAccountName);
         }
         if (owner.podOptions().livenessFailures().isPresent()) {
             // Users set livenessProbe if a policy demands probes.

@@ -55,6 +55,11 @@ final class PodParts {
         return spec;
     }
 
+    /** Returns the user and the groups of a pod; empty if the platform chooses them. */
+    static Optional<PodIds> ids(PodOptions options, boolean fixedIds) {
+        return fixedIds ? options.usable().ids().or(() -> Optional.of(PodIds.DEFAULT)) : Optional.empty();
+    }
+
     static PodSecurityContext security(Optional<PodIds> ids) {
         PodSecurityContextBuilder security = new PodSecurityContextBuilder()
                 .withRunAsNonRoot(true)

@@ -9,7 +9,7 @@ import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import java.time.DateTimeException;
@@ -111,7 +111,7 @@ final class PodReader {
     private static Fingerprint fingerprintOfSpec(KubeObject spec) {
         KubeObject container = container(spec, "containers");
         KubeObject limits = container.at("resources", "limits");
-        return ServerConfig.template(
+        return PodRecipe.template(
                 container.text("image").orElse(""),
                 limits.text("cpu").orElse(Resources.NONE),
                 limits.text("memory").orElse(Resources.NONE),

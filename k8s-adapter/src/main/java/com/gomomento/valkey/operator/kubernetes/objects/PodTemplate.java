@@ -8,9 +8,9 @@ import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
-import com.gomomento.valkey.operator.core.objects.Conventions;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.kubernetes.http.Models;
 import io.fabric8.kubernetes.api.model.Affinity;
@@ -33,7 +33,7 @@ import java.util.TreeMap;
 /**
  * Builds the Pod of one member.
  *
- * <p>{@link ServerConfig#template} is the fingerprint of everything that comes from the user's spec. The rest is set by
+ * <p>{@link PodRecipe#template} is the fingerprint of everything that comes from the user's spec. The rest is set by
  * the operator; a change of it reaches a pod only when the pod is next replaced.
  *
  * <p>The pod passes PodSecurity {@code restricted}. Its arguments and environment contain no credentials (invariant
@@ -76,12 +76,13 @@ public final class PodTemplate {
             boolean fixedIds,
             boolean exporterLogsIn) {
         ClusterKey key = owner.key();
-        PodOptions options = owner.podOptions();
-        Optional<PodIds> ids = ids(owner, fixedIds);
+        PodOptions options = member.spec().podOptions();
+        Optional<PodIds> ids = PodParts.ids(options, fixedIds);
         PodSpecBuilder spec = PodParts.spec(GRACE_SECONDS, options)
                 // With both fields set, the pod gets its own DNS name.
                 .withHostname(member.name().value())
                 .withSubdomain(key.name())
+                .withServiceAccountName(options.serviceAccount().orElse(null))
                 // As process 1, a server would ignore a SIGTERM that comes before it has set up its handler.
                 .withShareProcessNamespace(true)
                 // The last server on an old volume may have had another user.
@@ -104,11 +105,6 @@ public final class PodTemplate {
         SortedMap<String, String> annotations = member.annotations();
         exporter.ifPresent(_ -> annotations.put(Markers.EXPORTER_FOLLOWS, Boolean.toString(exporterLogsIn)));
         Sidecars.optOut(owner, labels, annotations);
-        owner.conventions().usable().serviceAccount().ifPresent(account -> {
-            spec.withServiceAccountName(account);
-            annotations.put(Conventions.SERVICE_ACCOUNT, account);
-        });
-        askedIds(owner).ifPresent(asked -> annotations.put(PodIds.ANNOTATION, asked.text()));
         // Without it, the cluster autoscaler never removes the Kubernetes node. It still asks the budget before an
         // eviction.
         annotations.putIfAbsent("cluster-autoscaler.kubernetes.io/safe-to-evict", "true");
@@ -202,16 +198,6 @@ public final class PodTemplate {
     /** Returns the CPU of a server, which may have no limit, with this much memory. */
     static ResourceRequirements resources(Resources server, String memory) {
         return PodParts.resources(server.cpuRequest(), server.cpu(), memory, memory);
-    }
-
-    /** Returns the ids of {@code spec.securityContext}. Lost pods are replaced while the spec is invalid, too, but never as root. */
-    public static Optional<PodIds> askedIds(ClusterDeclaration owner) {
-        return owner.podIds().filter(PodIds::isUsable);
-    }
-
-    /** Returns the user and the groups of a pod; empty if the platform chooses them. */
-    static Optional<PodIds> ids(ClusterDeclaration owner, boolean fixedIds) {
-        return fixedIds ? askedIds(owner).or(() -> Optional.of(PodIds.DEFAULT)) : Optional.empty();
     }
 
     private static List<Volume> volumes(ClusterKey key, CreateMember member, Optional<VolumePods.Mount> mount) {

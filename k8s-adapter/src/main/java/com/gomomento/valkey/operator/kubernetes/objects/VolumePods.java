@@ -136,7 +136,7 @@ public final class VolumePods {
         List<String> point =
                 SyncPoint.of(read.volume()).map(SyncPoint::text).stream().toList();
         PodSpecBuilder spec = PodParts.spec(READER_GRACE_SECONDS, owner.podOptions())
-                .withSecurityContext(PodParts.securityWithClaim(PodTemplate.ids(owner, fixedIds)))
+                .withSecurityContext(PodParts.securityWithClaim(PodParts.ids(owner.podOptions(), fixedIds)))
                 .withAffinity(PodPlacement.affinityOfReader(read.placement()))
                 .withNodeSelector(read.placement().nodeSelector())
                 .withTolerations(PodPlacement.tolerations(read.placement().tolerations()))

@@ -31,18 +31,18 @@ final class PodFields {
                 Stream.of(AffinityTerm.Kind.values())
                         .flatMap(kind -> terms(kind, affinity.object(kind.field())))
                         .toList(),
-                spec.object("livenessProbe").integer("failureThreshold"));
+                spec.object("livenessProbe").integer("failureThreshold"),
+                spec.text("serviceAccountName"),
+                ids(spec));
     }
 
     /** Reads what all objects of a ValkeyCluster get. */
     static Conventions conventions(Fields spec) {
-        return new Conventions(
-                new Metadata(spec.textMap("commonLabels"), spec.textMap("commonAnnotations")),
-                spec.text("serviceAccountName"));
+        return new Conventions(new Metadata(spec.textMap("commonLabels"), spec.textMap("commonAnnotations")));
     }
 
     /** Reads {@code spec.securityContext}. One without any id is the same as none. */
-    static Optional<PodIds> ids(Fields spec) {
+    private static Optional<PodIds> ids(Fields spec) {
         Fields ids = spec.object("securityContext");
         if (PodIds.DEFAULT.byField().keySet().stream().noneMatch(ids::has)) {
             return Optional.empty();

@@ -160,7 +160,6 @@ public final class ResourceDecoder {
                 .overrides(OverrideFields.overrides(spec))
                 .password(OverrideFields.password(spec))
                 .authentication(spec.word("authentication", Words.AUTHENTICATION))
-                .podIds(PodFields.ids(spec))
                 .managedBudget(spec.word("disruptionBudget", Words.MANAGED).orElse(true))
                 .managedNetworkPolicy(spec.word("networkPolicy", Words.MANAGED))
                 .conventions(PodFields.conventions(spec))

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.kubernetes.write;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.volume.MemberVolume;
@@ -70,14 +71,15 @@ record MemberCreation(OwnedWriter writer, VolumeWriter volumes, OnlyOperator ope
     }
 
     private ActionResult pod(ClusterDeclaration owner, CreateMember member, Optional<VolumePods.Mount> mount) {
-        Function<ClusterDeclaration, Creation> create =
-                cluster -> PodCreation.create(writer, cluster, member, mount, operator.toAvoid(member));
+        PodOptions asked = member.spec().podOptions();
+        Function<PodOptions, Creation> create = options -> PodCreation.create(
+                writer, owner, member.withSpec(member.spec().withPodOptions(options)), mount, operator.toAvoid(member));
         boolean besideOldPod = writer.pods(owner).stream()
                 .anyMatch(pod ->
                         member.replaces().equals(Optional.of(pod.name())) && !pod.finished() && !pod.terminating());
         return result(
                 Names.member(owner.key(), member.name()),
-                besideOldPod ? create.apply(owner) : PodIdentity.orEarlier(writer, owner, create));
+                besideOldPod ? create.apply(asked) : PodIdentity.orEarlier(writer, owner, asked, create));
     }
 
     private static ActionResult result(ObjectName name, Creation creation) {

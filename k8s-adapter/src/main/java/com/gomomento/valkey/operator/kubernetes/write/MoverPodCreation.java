@@ -23,10 +23,13 @@ final class MoverPodCreation {
         Creation creation = PodIdentity.orEarlier(
                 writer,
                 owner,
-                cluster -> PodCreation.withAllowedIds(
-                        cluster,
+                owner.podOptions().usable(),
+                options -> PodCreation.withAllowedIds(
+                        options,
                         fixedIds -> writer.create(
-                                ResourceKind.MOVER, cluster, template.pod(cluster, sizes.resources(), fixedIds))));
+                                ResourceKind.MOVER,
+                                owner,
+                                template.pod(owner.withPodOptions(options), sizes.resources(), fixedIds))));
         ActionResult result = creation.asResult(_ -> new ActionResult.AlreadyDone());
         Optional<PodSizes> others =
                 result instanceof ActionResult.Rejected(String words) ? sizes.after(words) : Optional.empty();

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.kubernetes.write;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.port.ActionResult;
@@ -39,7 +40,7 @@ final class PodCreation {
         } else {
             logsIn = false;
         }
-        return withAllowedIds(owner, fixedIds -> {
+        return withAllowedIds(member.spec().podOptions(), fixedIds -> {
             Pod pod = PodTemplate.pod(owner, member, mount, fixedIds, logsIn);
             return writer.create(
                     ResourceKind.POD,
@@ -49,9 +50,9 @@ final class PodCreation {
     }
 
     /** Creates a pod with the operator's user and group. If an admission policy refuses them, and the spec names none, the platform chooses. */
-    static Creation withAllowedIds(ClusterDeclaration owner, Function<Boolean, Creation> create) {
+    static Creation withAllowedIds(PodOptions options, Function<Boolean, Creation> create) {
         Creation creation = create.apply(true);
-        return refusesIds(creation) && PodTemplate.askedIds(owner).isEmpty() ? create.apply(false) : creation;
+        return refusesIds(creation) && options.ids().isEmpty() ? create.apply(false) : creation;
     }
 
     static boolean refusesIds(Creation creation) {

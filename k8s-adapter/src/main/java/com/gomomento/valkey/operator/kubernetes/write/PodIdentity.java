@@ -2,7 +2,7 @@ package com.gomomento.valkey.operator.kubernetes.write;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.PodIds;
-import com.gomomento.valkey.operator.core.objects.Conventions;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
 import java.util.Optional;
@@ -22,26 +22,25 @@ final class PodIdentity {
      * the defaults.
      */
     static Creation orEarlier(
-            OwnedWriter writer, ClusterDeclaration owner, Function<ClusterDeclaration, Creation> create) {
-        Creation creation = create.apply(owner);
+            OwnedWriter writer, ClusterDeclaration owner, PodOptions options, Function<PodOptions, Creation> create) {
+        Creation creation = create.apply(options);
         if (owner.formedAt().isEmpty()) {
             return creation;
         }
-        if (PodCreation.refusesIds(creation) && owner.podIds().isPresent()) {
+        if (PodCreation.refusesIds(creation) && options.ids().isPresent()) {
             Optional<String> earlier =
-                    other(writer, owner, PodIds.ANNOTATION, owner.podIds().get().text());
-            return create.apply(owner.withPodIds(earlier.flatMap(PodIds::parse)));
+                    other(writer, owner, PodOptions.IDS, options.ids().get().text());
+            return create.apply(options.withIds(earlier.flatMap(PodIds::parse)));
         }
-        Conventions conventions = owner.conventions();
         if (creation instanceof Creation.Failed(ActionResult.Rejected(String words))
                 && words.contains(MISSING)
-                && conventions.serviceAccount().isPresent()) {
+                && options.serviceAccount().isPresent()) {
             Optional<String> earlier = other(
                     writer,
                     owner,
-                    Conventions.SERVICE_ACCOUNT,
-                    conventions.serviceAccount().get());
-            return create.apply(owner.withConventions(new Conventions(conventions.common(), earlier)));
+                    PodOptions.SERVICE_ACCOUNT,
+                    options.serviceAccount().get());
+            return create.apply(options.withServiceAccount(earlier).usable());
         }
         return creation;
     }

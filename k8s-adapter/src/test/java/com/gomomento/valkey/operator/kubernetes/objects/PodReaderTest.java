@@ -11,7 +11,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.PodView.Phase;
 import com.gomomento.valkey.operator.core.observe.PodView.Unschedulable;
 import com.gomomento.valkey.operator.core.observe.PodView.Waiting;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
@@ -251,7 +251,7 @@ class PodReaderTest {
                 .isInstanceOfSatisfying(
                         Decoded.Usable.class,
                         read -> assertThat(((PodView) read.value()).template())
-                                .contains(ServerConfig.template("valkey:9.1.2", "1000m", "1024Mi", placement)));
+                                .contains(PodRecipe.template("valkey:9.1.2", "1000m", "1024Mi", placement)));
     }
 
     private static String waiting(String reason) {

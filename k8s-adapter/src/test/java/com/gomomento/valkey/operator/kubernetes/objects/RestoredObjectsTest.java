@@ -8,11 +8,13 @@ import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.objects.Conventions;
 import com.gomomento.valkey.operator.core.objects.Leftover;
 import com.gomomento.valkey.operator.core.objects.Metadata;
 import com.gomomento.valkey.operator.core.objects.ObjectRef;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.kubernetes.Fixtures;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
@@ -98,11 +100,12 @@ class RestoredObjectsTest {
         Metadata common = Metadata.of(
                 Map.of("istio.io/dataplane-mode", "ambient", Markers.INSTANCE, "other"),
                 Map.of("sidecar.istio.io/inject", "true", "team", "common"));
-        ClusterDeclaration cluster = CLUSTER.withConventions(new Conventions(common, Optional.of("valkey")));
-        KubeObject pod = new KubeObject(NewObjectMetadata.on(
-                ObjectRef.Kind.POD,
-                cluster,
-                Models.fields(PodTemplate.pod(cluster, Fixtures.member(Placement.ANYWHERE, Map.of())))));
+        ClusterDeclaration cluster = CLUSTER.withConventions(new Conventions(common));
+        CreateMember plain = Fixtures.member(Placement.ANYWHERE, Map.of());
+        CreateMember member =
+                plain.withSpec(plain.spec().withPodOptions(PodOptions.NONE.withServiceAccount(Optional.of("valkey"))));
+        KubeObject pod = new KubeObject(
+                NewObjectMetadata.on(ObjectRef.Kind.POD, cluster, Models.fields(PodTemplate.pod(cluster, member))));
 
         assertThat(pod.metadata().texts("labels"))
                 .containsEntry("istio.io/dataplane-mode", "ambient")

@@ -14,7 +14,7 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Sidecar;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.rollout.Hold;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -103,8 +103,8 @@ class SidecarFieldsTest {
         "8Mi, 9Mi"
     })
     void eachChangeNeedsNewPods(String from, String to) {
-        assertThat(ServerConfig.template(spec(catalog(FULL.replace(from, to), ""))))
-                .isNotEqualTo(ServerConfig.template(spec(catalog(FULL, ""))));
+        assertThat(PodRecipe.of(spec(catalog(FULL.replace(from, to), ""))).template())
+                .isNotEqualTo(PodRecipe.of(spec(catalog(FULL, ""))).template());
     }
 
     @Test

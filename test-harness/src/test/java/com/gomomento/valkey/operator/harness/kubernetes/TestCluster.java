@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -82,8 +83,8 @@ record TestCluster(Fabric8KubernetesPort port, ClusterKey key) {
                 ServerVersion.parse("9.1.2"),
                 new Resources("500m", "64Mi", 64L << 20),
                 new TreeMap<>());
-        ClusterSpec spec =
-                new ClusterSpec(key, 1, 1, 0, server, Placement.ANYWHERE, List.of(), new TreeMap<>(), Endpoint.PLAIN);
+        ClusterSpec spec = new ClusterSpec(
+                key, 1, 1, 0, server, Placement.ANYWHERE, List.of(), new TreeMap<>(), PodOptions.NONE, Endpoint.PLAIN);
         return new CreateMember(
                 name(suffix),
                 new ShardId(0),

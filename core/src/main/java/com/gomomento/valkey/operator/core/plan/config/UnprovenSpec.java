@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
@@ -16,7 +17,6 @@ import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import com.gomomento.valkey.operator.core.plan.rule.BrokenSidecars;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
-import com.gomomento.valkey.operator.core.plan.server.PodOrigin;
 import com.gomomento.valkey.operator.core.plan.server.RunningDirectives;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.ModuleFit;
@@ -107,7 +107,7 @@ public final class UnprovenSpec {
                 .previous()
                 .orElseGet(() -> asPrevious(wished.metadata().resolve(stored.get())));
         ClusterSpec spec = wished.spec().resolved();
-        return differ(with(last, spec), spec) ? Optional.of(last) : Optional.empty();
+        return PodRecipe.of(with(last, spec)).hasServerOf(PodRecipe.of(spec)) ? Optional.empty() : Optional.of(last);
     }
 
     /** False if the previous spec's Valkey can't read the volumes. The first spec of a re-created cluster may be too old, and never have run. */
@@ -140,11 +140,6 @@ public final class UnprovenSpec {
         return spec.withServer(last.server())
                 .withPlacement(
                         PlacementNote.parse(last.placement(), spec.placement().zoneSpread()));
-    }
-
-    private static boolean differ(ClusterSpec one, ClusterSpec other) {
-        return !ServerConfig.template(one).equals(ServerConfig.template(other))
-                || !one.server().directives().equals(other.server().directives());
     }
 
     /** Reports what lost nodes are made from meanwhile. */
@@ -258,10 +253,10 @@ public final class UnprovenSpec {
 
     private static Optional<ClusterSpec> running(Member member, Situation situation) {
         PodView pod = member.pod().orElseThrow();
-        return PodOrigin.server(
+        return PodRecipe.server(
                         pod, member.version(), situation.inputs().directives().written(member))
                 .flatMap(server ->
-                        PodOrigin.of(pod, situation.spec().resolved().withServer(server), knownServers(situation)));
+                        PodRecipe.spec(pod, situation.spec().resolved().withServer(server), knownServers(situation)));
     }
 
     private static List<ServerSpec> knownServers(Situation situation) {

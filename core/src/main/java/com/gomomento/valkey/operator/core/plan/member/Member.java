@@ -50,14 +50,6 @@ public sealed class Member permits LiveMember {
         this.vitality = vitality;
     }
 
-    /** Returns the member that these sources show. */
-    static Member of(NodeRecord record, Optional<PodView> pod, NodeReport report) {
-        Vitality vitality = vitality(record, pod, report);
-        return vitality == Vitality.LIVE && report instanceof Reachable answer
-                ? new LiveMember(record, pod, answer)
-                : new Member(record, pod, report, vitality);
-    }
-
     /** Returns this member as lost. For a server that outlives its pod and has nothing that the cluster needs. */
     Member asLost() {
         return new Member(record, pod, report, Vitality.LOST);
@@ -122,50 +114,6 @@ public sealed class Member permits LiveMember {
 
     public int ordinal() {
         return record.ordinal();
-    }
-
-    /** Returns how much of a member exists. Only Kubernetes can prove that a member is dead, silence never does. */
-    private static Vitality vitality(NodeRecord record, Optional<PodView> pod, NodeReport report) {
-        if (record.terminating()) {
-            return Vitality.LOST;
-        }
-        if (pod.isEmpty()) {
-            return record.status().podUid().isPresent() ? Vitality.LOST : Vitality.PLANNED;
-        }
-        PodView podView = pod.get();
-        boolean anotherPod = record.status()
-                .podUid()
-                .filter(uid -> !uid.equals(podView.uid()))
-                .isPresent();
-        if (anotherPod || podView.finished()) {
-            return Vitality.LOST;
-        }
-        if (report instanceof Reachable answer && !isHeldBack(record, podView, answer)) {
-            return Vitality.LIVE;
-        }
-        if (podView.terminating()) {
-            return Vitality.LOST;
-        }
-        return record.status().nodeId().isPresent() ? Vitality.SILENT : Vitality.STARTING;
-    }
-
-    /**
-     * True if a server with a volume answers, but must not take part yet:
-     *
-     * <ol>
-     *   <li>It has started on an old volume, and the operator has yet to check that no other server has its slots.
-     *   <li>Its ValkeyNode does not name its pod yet. If that pod were lost now, another of the same name would start on its files.
-     * </ol>
-     */
-    private static boolean isHeldBack(NodeRecord record, PodView pod, Reachable answer) {
-        if (pod.volume().isEmpty()) {
-            return false;
-        }
-        boolean unbound = !record.uid().equals(UNRECORDED)
-                && record.status().podUid().isEmpty()
-                && answer.self().slots().isEmpty()
-                && answer.self().primary().isEmpty();
-        return unbound || Start.isHeldBack(record, answer);
     }
 
     public boolean live() {

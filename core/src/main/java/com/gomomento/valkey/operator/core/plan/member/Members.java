@@ -9,8 +9,11 @@ import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.member.Member.Vitality;
+import com.gomomento.valkey.operator.core.volume.Start;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -94,7 +97,7 @@ public final class Members {
         NodeRecord record = member.record()
                 .withStatus(new NodeRecord.Status(
                         noted.lifecycle(), noted.role(), noted.podUid(), noted.podIp(), Optional.empty()));
-        return Member.of(record, member.pod(), member.report());
+        return member(record, member.pod(), member.report());
     }
 
     /**
@@ -123,9 +126,61 @@ public final class Members {
         NodeReport report = observation.report(record.name());
         Optional<PodView> pod = Optional.ofNullable(
                         observation.kubernetes().pods().get(record.name()))
-                .map(seen -> report instanceof NodeReport.Reachable ? seen : withoutStaleStatus(seen, observation))
+                .map(seen -> report instanceof Reachable ? seen : withoutStaleStatus(seen, observation))
                 .or(() -> report instanceof NodeReport.NotAsked ? Optional.empty() : standIn(record));
-        return Member.of(record, pod, report);
+        return member(record, pod, report);
+    }
+
+    /** Returns the member that these sources show. */
+    private static Member member(NodeRecord record, Optional<PodView> pod, NodeReport report) {
+        Vitality vitality = vitality(record, pod, report);
+        return vitality == Vitality.LIVE && report instanceof Reachable answer
+                ? new LiveMember(record, pod, answer)
+                : new Member(record, pod, report, vitality);
+    }
+
+    /** Returns how much of a member exists. Only Kubernetes can prove that a member is dead, silence never does. */
+    private static Vitality vitality(NodeRecord record, Optional<PodView> pod, NodeReport report) {
+        if (record.terminating()) {
+            return Vitality.LOST;
+        }
+        if (pod.isEmpty()) {
+            return record.status().podUid().isPresent() ? Vitality.LOST : Vitality.PLANNED;
+        }
+        PodView podView = pod.get();
+        boolean anotherPod = record.status()
+                .podUid()
+                .filter(uid -> !uid.equals(podView.uid()))
+                .isPresent();
+        if (anotherPod || podView.finished()) {
+            return Vitality.LOST;
+        }
+        if (report instanceof Reachable answer && !isHeldBack(record, podView, answer)) {
+            return Vitality.LIVE;
+        }
+        if (podView.terminating()) {
+            return Vitality.LOST;
+        }
+        return record.status().nodeId().isPresent() ? Vitality.SILENT : Vitality.STARTING;
+    }
+
+    /**
+     * True if a server with a volume answers, but must not take part yet:
+     *
+     * <ol>
+     *   <li>It has started on an old volume, and the operator has yet to check that no other server has its slots.
+     *   <li>Its ValkeyNode does not name its pod yet. If that pod were lost now, another of the same name would start on its files.
+     * </ol>
+     */
+    private static boolean isHeldBack(NodeRecord record, PodView pod, Reachable answer) {
+        if (pod.volume().isEmpty()) {
+            return false;
+        }
+        boolean unbound = !record.uid().equals(Member.UNRECORDED)
+                && record.status().podUid().isEmpty()
+                && answer.self().slots().isEmpty()
+                && answer.self().primary().isEmpty();
+        return unbound || Start.isHeldBack(record, answer);
     }
 
     /**

@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.note;
 
 import com.gomomento.valkey.operator.core.declare.Quantity;
-import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.Placement;
@@ -32,14 +31,13 @@ public final class TemplateNote {
         return Sidecar.fingerprint(server.sidecars()).map(Fingerprint::hex);
     }
 
-    /** Returns the fingerprint of a spec, with the sidecars that this annotation stands for. */
-    public static Fingerprint of(ClusterSpec spec, Optional<String> sidecars) {
-        ServerSpec server = spec.server();
+    /** Returns the fingerprint of a server in this place, with the sidecars that this annotation stands for. */
+    public static Fingerprint of(ServerSpec server, Placement placement, Optional<String> sidecars) {
         return of(
                 server.image(),
                 cpu(server.resources()),
                 server.resources().memory(),
-                spec.placement(),
+                placement,
                 server.exporter(),
                 sidecars);
     }
@@ -71,7 +69,7 @@ public final class TemplateNote {
     }
 
     /** Returns the CPU as {@link #of} takes it. A request without a limit is another size than a request with one. */
-    public static String cpu(Resources resources) {
+    private static String cpu(Resources resources) {
         return resources.cpu().equals(resources.cpuRequest())
                 ? resources.cpu()
                 : "at least " + amount(resources.cpuRequest());

@@ -8,7 +8,6 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.PodAnnotations;
 import com.gomomento.valkey.operator.core.plan.Reason;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -44,8 +43,7 @@ public final class BookkeepingRule implements Rule.Repair {
             draft.act(new KubernetesAction.MarkFormed());
         }
         SortedMap<String, String> common = Markers.labels(situation.metadata().key());
-        SortedMap<String, String> madeWith =
-                ServerConfig.madeWith(situation.spec().resolved());
+        SortedMap<String, String> madeWith = situation.inputs().recipe().partsOfTemplate();
         for (Member member : situation.members().values()) {
             NodeRecord.Status status = MemberLifecycle.status(member, situation);
             boolean stays = member.recorded() && !draft.deletesRecord(member.name());

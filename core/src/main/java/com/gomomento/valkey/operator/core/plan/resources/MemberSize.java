@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import com.gomomento.valkey.operator.core.observe.PodView.Sizing;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
@@ -73,7 +74,7 @@ record MemberSize(LiveMember member, PodView pod, Sizing sizing, Situation situa
 
     /** Returns why a pod does not get the memory for a copy that it notes, in Kubernetes' words; empty if nothing is known against it. */
     static Optional<String> refusalOfRoom(PodView pod, Situation situation) {
-        Optional<Resources> resources = ServerConfig.resources(pod);
+        Optional<Resources> resources = PodRecipe.resources(pod);
         if (resources
                 .map(made -> !made.isResizable() && pod.sizing().isEmpty())
                 .orElse(pod.annotations().containsKey(Markers.ADOPTED))) {
@@ -135,17 +136,19 @@ record MemberSize(LiveMember member, PodView pod, Sizing sizing, Situation situa
                 && !ShardMemory.follows(member, situation)) {
             setMaxmemory(member, maxmemory, draft);
         } else {
+            PodRecipe recipe = situation.inputs().templates().of(pod.shard());
             note(
                     pod,
                     Map.of(
                             Markers.TEMPLATE,
-                            situation.inputs().templates().of(pod.shard()).hex(),
+                            recipe.template().hex(),
                             Markers.RESOURCES,
-                            ServerConfig.resources(spec),
+                            recipe.resourcesNote(),
                             Markers.RESIZED_TO,
                             "",
                             Markers.OWN_SIZE,
-                            new SizeNote(limits, 0, false).text(ServerConfig.resources(spec))),
+                            new SizeNote(limits, 0, false)
+                                    .text(PodRecipe.of(spec).resourcesNote())),
                     draft);
         }
     }

@@ -6,7 +6,7 @@ import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.note.TemplateNote;
@@ -51,7 +51,7 @@ public final class BrokenSidecars {
     public static boolean mayHoldUp(Member member) {
         return member.blocked()
                 && (sidecars(member).isPresent()
-                        || member.pod().flatMap(ServerConfig::exporter).isPresent())
+                        || member.pod().flatMap(PodRecipe::exporter).isPresent())
                 && member.pod()
                         .flatMap(PodView::trouble)
                         .filter(PodView.Waiting.class::isInstance)
@@ -85,7 +85,8 @@ public final class BrokenSidecars {
         return refused
                 || situation
                         .recall(FAILED_STARTS, new SeatId(shard.id(), ordinal))
-                        .equals(Optional.of(situation.inputs().templates().of(shard.id())));
+                        .equals(Optional.of(
+                                situation.inputs().templates().of(shard.id()).template()));
     }
 
     /** Returns the next entries of {@link #FAILED_STARTS}. */

@@ -4,7 +4,7 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.AdmissionRefusal;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
 import com.gomomento.valkey.operator.core.plan.server.PodInputs;
@@ -78,7 +78,7 @@ public final class NewMembers {
                 ordinal,
                 replaces,
                 spec,
-                ServerConfig.template(spec),
+                PodRecipe.of(spec).template(),
                 inputs.accessFile()
                         .orElseThrow()
                         .fingerprint(), // The successor of a lost member takes any Kubernetes node. It can move on

@@ -2,8 +2,7 @@ package com.gomomento.valkey.operator.core.plan.server;
 
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Resources;
-import com.gomomento.valkey.operator.core.model.ServerSpec;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import java.util.Optional;
 
@@ -19,7 +18,7 @@ public final class KeptDataShare {
     public static ClusterSpec of(ClusterSpec spec, ObservedCluster cluster) {
         Resources resources = spec.server().resources();
         return cluster.kubernetes().pods().values().stream()
-                .map(ServerConfig::resources)
+                .map(PodRecipe::resources)
                 .flatMap(Optional::stream)
                 .map(Resources::dataPercent)
                 .max(Integer::compare)
@@ -29,14 +28,7 @@ public final class KeptDataShare {
     }
 
     private static ClusterSpec with(ClusterSpec spec, Resources resources) {
-        ServerSpec server = spec.server();
-        return spec.withServer(new ServerSpec(
-                server.image(),
-                server.version(),
-                resources,
-                server.directives(),
-                server.ignored(),
-                server.exporter(),
-                server.sidecars()));
+
+        return spec.withServer(spec.server().withResources(resources));
     }
 }

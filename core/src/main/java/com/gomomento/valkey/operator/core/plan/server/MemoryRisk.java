@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import java.util.Collection;
@@ -69,7 +70,7 @@ public final class MemoryRisk {
 
     /** Returns which part of its memory a pod's server may use for data; 0 if its user has not said so. */
     private static Optional<Double> share(PodView pod) {
-        Optional<Resources> resources = ServerConfig.resources(pod);
+        Optional<Resources> resources = PodRecipe.resources(pod);
         String directives = pod.annotations().get(Markers.DIRECTIVES);
         if (resources.isEmpty() || directives == null) {
             return Optional.empty();

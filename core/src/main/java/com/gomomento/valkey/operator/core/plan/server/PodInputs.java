@@ -4,20 +4,17 @@ import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ShardId;
-import com.gomomento.valkey.operator.core.objects.Conventions;
 import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.Surroundings;
 import com.gomomento.valkey.operator.core.plan.Markers;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
-import com.gomomento.valkey.operator.core.plan.note.Directives;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,17 +29,15 @@ import java.util.stream.Collectors;
  * @param spec the spec that is planned with
  * @param formed whether members may hold data
  * @param downgrades what shards keep because the spec's release is older than theirs and can't read their data
- * @param templates what only a new pod can change
+ * @param templates the recipe of each shard
  * @param directives the user's directives: which ones each server runs with, and how it gets to those of the spec
- * @param directivesForNew the directives that a new pod gets, as text for its annotation
+ * @param recipe that of the spec, with the directives that a new pod gets
  * @param accessFile the ACL file that servers start with; empty while its passwords are unknown
  * @param access fingerprint of the ACL file, as pods note it; empty if running servers take users, too
  * @param fingerprint of everything that a new pod is made from, except the ACL file
  * @param surroundings the Kubernetes nodes, some of which may be drained
  * @param restartAt pods from before this time are replaced
  * @param volumes which pods have the volume that the spec asks for
- * @param serviceAccount the ServiceAccount that pods are to have
- * @param ids the user and the groups that pods are to have, if the spec names them
  * @param unwritable the members whose pods take no write, and need a successor for that
  */
 public record PodInputs(
@@ -51,42 +46,38 @@ public record PodInputs(
         SortedMap<ShardId, ServerSpec> downgrades,
         Templates templates,
         RunningDirectives directives,
-        String directivesForNew,
+        PodRecipe recipe,
         Optional<AclFile> accessFile,
         Optional<String> access,
         Fingerprint fingerprint,
         Surroundings surroundings,
         Optional<Instant> restartAt,
         VolumeFit volumes,
-        Optional<String> serviceAccount,
-        Optional<PodIds> ids,
         Set<NodeName> unwritable) {
 
     /** Compares the spec with the existing pods and servers. */
     public static PodInputs of(
             ClusterSpec spec, Optional<AclFile> accessFile, ObservedCluster cluster, ClusterDeclaration declaration) {
         SortedMap<ShardId, ServerSpec> downgrades = Downgrade.keptServers(spec, cluster, declaration);
-        Templates templates = new Templates(spec, cluster.formed(), downgrades, cluster.kubernetes());
+        Templates templates = new Templates(spec, cluster.formed(), downgrades);
         RunningDirectives directives =
                 new RunningDirectives(spec, cluster.formed(), cluster.members().values(), templates, cluster.ledger());
-        String directivesForNew = Directives.of(directives.forNew()).text();
+        PodRecipe recipe = PodRecipe.of(spec.withDirectives(directives.forNew()));
         return new PodInputs(
                 spec,
                 cluster.formed(),
                 downgrades,
                 templates,
                 directives,
-                directivesForNew,
+                recipe,
                 accessFile,
                 cluster.access().users().isEmpty()
                         ? accessFile.map(file -> file.fingerprint().hex())
                         : Optional.empty(),
-                Fingerprint.of(templates.fingerprint().hex(), templates.origin().hex(), directivesForNew),
+                Fingerprint.of(recipe.template().hex(), recipe.origin().hex(), recipe.directives()),
                 cluster.kubernetes().surroundings(),
                 declaration.restartAt().filter(cluster.now()::isAfter),
                 new VolumeFit(declaration.storage(), cluster),
-                declaration.conventions().usable().serviceAccount(),
-                declaration.podIds().filter(PodIds::isUsable),
                 cluster.members().values().stream()
                         .filter(member -> UnwritablePods.needsSuccessor(member, cluster.ledger()))
                         .map(Member::name)
@@ -99,9 +90,17 @@ public record PodInputs(
                 && member.pod().filter(volumes::waitsInVain).isEmpty();
     }
 
+    private PodRecipe recipeOf(PodView pod) {
+        return templates.of(pod.shard());
+    }
+
     /** True if a member's pod has all that the spec asks for, except for CPU and memory, and can get these while it runs. */
     public boolean differsInSizeOnly(Member member) {
-        return member.pod().filter(templates::differsInSizeOnly).isPresent();
+        return member.pod()
+                .filter(pod -> !recipeOf(pod).isTemplateOf(pod)
+                        && pod.sizing().isPresent()
+                        && recipeOf(pod).isTemplateAfterResize(pod))
+                .isPresent();
     }
 
     /** Returns a spec whose pods have neither sidecars nor an exporter. The server waits for each of those before it starts. */
@@ -119,9 +118,9 @@ public record PodInputs(
         ClusterSpec wanted = templates.specOf(member.shard());
         return hasSidecars(wanted)
                 && member.pod()
-                        .filter(pod -> pod.template().equals(Optional.of(ServerConfig.template(serverAlone(wanted)))))
-                        .filter(pod -> templates.isOfThisOrigin(pod) && !volumes.waitsInVain(pod))
-                        .filter(pod -> directivesForNew.equals(pod.annotations().get(Markers.DIRECTIVES)))
+                        .filter(pod -> PodRecipe.of(serverAlone(wanted)).isTemplateOf(pod))
+                        .filter(pod -> recipeOf(pod).isOriginOf(pod) && !volumes.waitsInVain(pod))
+                        .filter(recipe::hasDirectivesOf)
                         .isPresent();
     }
 
@@ -137,12 +136,12 @@ public record PodInputs(
      */
     public boolean isCurrent(PodView pod) {
         boolean runs = !pod.finished() && pod.trouble().isEmpty();
-        return templates.isCurrent(pod.name())
-                && (formed || runs || templates.isOfThisOrigin(pod))
+        return recipeOf(pod).isTemplateOf(pod)
+                && (formed || runs || recipeOf(pod).isOriginOf(pod))
                 && hasCurrentAccess(pod)
                 && !volumes.waitsInVain(pod)
                 && (formed || !volumes.needsSuccessor(pod))
-                && directivesForNew.equals(pod.annotations().get(Markers.DIRECTIVES));
+                && recipe.hasDirectivesOf(pod);
     }
 
     /** True if a member runs, or will run, with the image, configuration and placement of the spec, and may stay on its Kubernetes node. */
@@ -151,7 +150,7 @@ public record PodInputs(
     }
 
     /**
-     * True if a member is replaced whatever it was made from: its Kubernetes node is drained, it needs another volume, service account or user,
+     * True if a member is replaced whatever it was made from: its Kubernetes node is drained, it needs another volume or other pod options,
      * its exporter can't log in any more, or the user has asked for a restart.
      */
     public boolean mustLeave(Member member) {
@@ -162,8 +161,7 @@ public record PodInputs(
         return notice(member).isPresent()
                 || volumes.needsSuccessor(pod)
                 || accessFile.filter(file -> StaleExporter.isIn(pod, file)).isPresent()
-                || !serviceAccount.orElse("").equals(pod.annotations().getOrDefault(Conventions.SERVICE_ACCOUNT, ""))
-                || !ids.map(PodIds::text).orElse("").equals(pod.annotations().getOrDefault(PodIds.ANNOTATION, ""))
+                || !recipe.hasOptionsOf(pod)
                 || restartAt.filter(pod.createdAt()::isBefore).isPresent();
     }
 

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import com.gomomento.valkey.operator.core.observe.PodView.Sizing;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.SizeNote;
@@ -32,8 +33,7 @@ public record PodLimits(Resources made, Limits own, Optional<Long> usersMaxmemor
      * @param wanted what the spec asks for now
      */
     public static Optional<PodLimits> of(PodView pod, Resources wanted) {
-        return ServerConfig.resources(pod)
-                .map(made -> new PodLimits(made, own(pod, made, wanted), usersMaxmemory(pod)));
+        return PodRecipe.resources(pod).map(made -> new PodLimits(made, own(pod, made, wanted), usersMaxmemory(pod)));
     }
 
     /** Returns the limits that a server can rely on. A lower memory limit that was asked for may come into force at any moment. */

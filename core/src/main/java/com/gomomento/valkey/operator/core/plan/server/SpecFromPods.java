@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.PodAnnotations;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.Members;
@@ -57,7 +58,7 @@ public final class SpecFromPods {
     }
 
     private static Optional<ClusterSpec> of(PodView pod, ClusterDeclaration declaration, Observation observation) {
-        Optional<ServerSpec> server = PodOrigin.server(
+        Optional<ServerSpec> server = PodRecipe.server(
                 pod,
                 observation.report(pod.name()) instanceof NodeReport.Reachable answer
                         ? Member.version(answer.version())
@@ -80,9 +81,10 @@ public final class SpecFromPods {
                 declaration.placement(ZoneSpread.BEST_EFFORT),
                 List.of(),
                 podAnnotations,
+                declaration.podOptions().usable(),
                 endpoint(declaration, observation));
         // The declaration may have a newer placement than the pod.
-        return PodOrigin.of(pod, spec, List.of());
+        return PodRecipe.spec(pod, spec, List.of());
     }
 
     /** Returns the endpoint. It requires no client certificates if the servers' own are for servers only: replicas and operator would be shut out. */

@@ -385,11 +385,6 @@ public record Situation(
         return cluster.standing(id);
     }
 
-    /** Returns the live member that has this node id. */
-    public Optional<LiveMember> live(NodeId id) {
-        return standing(id).flatMap(Member::asLive);
-    }
-
     public Optional<Member> lost(NodeId id) {
         return cluster.lost(id);
     }

@@ -161,8 +161,10 @@ public final class OpenSlotsRule implements Rule.Repair {
     private static void closeOnReplica(Member replica, NodeId peer, SlotSet slots, Situation situation, Draft draft) {
         // The primary may have no slots. Its replica's open slots must be closed all the same, because they keep the
         // other ends from taking part in any other move.
-        Optional<LiveMember> primary =
-                replica.follows().flatMap(situation::live).filter(OpenSlotsRule::isPrimary);
+        Optional<LiveMember> primary = replica.follows()
+                .flatMap(situation::standing)
+                .flatMap(Member::asLive)
+                .filter(OpenSlotsRule::isPrimary);
         if (!slots.isEmpty() && primary.isPresent() && replica.inSync()) {
             draft.because(
                     Reason.Kind.PROGRESS,

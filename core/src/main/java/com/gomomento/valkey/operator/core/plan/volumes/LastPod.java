@@ -7,11 +7,11 @@ import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import com.gomomento.valkey.operator.core.plan.note.ServerNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
-import com.gomomento.valkey.operator.core.plan.server.PodOrigin;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
@@ -43,7 +43,7 @@ final class LastPod {
             placementText(member, situation).ifPresent(text -> notes.put(PLACEMENT, text.isEmpty() ? ANYWHERE : text));
         });
         if (member.live() && !Outage.isStarting(member, situation)) {
-            PodOrigin.server(
+            PodRecipe.server(
                             member.pod().orElseThrow(),
                             member.version(),
                             situation.inputs().directives().written(member))

@@ -5,7 +5,7 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.observe.Machine;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import java.util.ArrayList;
@@ -31,7 +31,9 @@ final class StartPlacement {
         ClusterSpec spec = situation.spec().resolved();
         return LastPod.placement(volume, situation)
                 .filter(last -> volume.bound()
-                        && !ServerConfig.template(spec.withPlacement(last)).equals(ServerConfig.template(spec)))
+                        && !PodRecipe.of(spec.withPlacement(last))
+                                .template()
+                                .equals(PodRecipe.of(spec).template()))
                 .map(last -> either(spec.placement(), last))
                 .orElse(spec.placement());
     }

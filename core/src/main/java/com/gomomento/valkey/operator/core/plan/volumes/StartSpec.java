@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ServerExit;
@@ -42,7 +43,7 @@ record StartSpec(Volume volume, Situation situation) {
         ClusterSpec spec = current();
         KubernetesAction.CreateMember member = usual.withSpec(
                         spec.withPlacement(StartPlacement.despiteDrain(spec.placement(), volume, situation)))
-                .withTemplate(ServerConfig.template(spec))
+                .withTemplate(PodRecipe.of(spec).template())
                 .on(new MemberVolume.Old(start, AppendOnlyFileRule.fsync(situation)));
         return LoadCheck.isAccepted(volume, situation) ? member.withPartialLoad(true) : member;
     }
@@ -51,8 +52,9 @@ record StartSpec(Volume volume, Situation situation) {
     String words() {
         if (hasFailed()
                 && earlier()
-                        .map(ServerConfig::template)
-                        .equals(Optional.of(ServerConfig.template(PodInputs.serverAlone(wanted()))))
+                        .map(last -> PodRecipe.of(last).template())
+                        .equals(Optional.of(
+                                PodRecipe.of(PodInputs.serverAlone(wanted())).template()))
                 && PodInputs.hasSidecars(wanted())) {
             return " without sidecars, because a pod with them has failed";
         }
@@ -95,8 +97,7 @@ record StartSpec(Volume volume, Situation situation) {
                 .map(wanted::withServer)
                 .or(() -> Optional.of(wanted))
                 .map(PodInputs::serverAlone)
-                .filter(earlier -> !ServerConfig.template(earlier).equals(ServerConfig.template(wanted))
-                        || !ServerConfig.directives(earlier).equals(ServerConfig.directives(wanted)));
+                .filter(earlier -> !PodRecipe.of(earlier).hasServerOf(PodRecipe.of(wanted)));
     }
 
     private boolean hasFailed() {
@@ -118,7 +119,7 @@ record StartSpec(Volume volume, Situation situation) {
                 .filter(member -> member.pod()
                         .filter(pod -> !pod.terminating()
                                 && ServerExit.of(pod).countsAgainstSpec()
-                                && isMadeFrom(pod, current()))
+                                && PodRecipe.of(current()).hasServerOf(pod))
                         .isPresent())
                 .toList();
         boolean ended = made.stream().anyMatch(Member::ended);
@@ -151,23 +152,17 @@ record StartSpec(Volume volume, Situation situation) {
 
     /** True if the next pod would differ from this member's. */
     boolean isOutdated(Member starting) {
-        return !isMadeFrom(starting.pod().orElseThrow(), current());
+        return !PodRecipe.of(current()).hasServerOf(starting.pod().orElseThrow());
     }
 
     /** True if a pod can't start, and another one might. */
     boolean isWorthAnotherPod(Member starting) {
         PodView pod = starting.pod().orElseThrow();
-        ClusterSpec spec = current();
-        String origin = ServerConfig.origin(spec).hex();
+        PodRecipe next = PodRecipe.of(current());
         return starting.blocked()
-                && (!isMadeFrom(pod, spec)
-                        || !origin.equals(pod.annotations().getOrDefault(Markers.ORIGIN, origin))
+                && (!next.hasServerOf(pod)
+                        || !next.isOriginOf(pod)
                         || (starting.machine().isEmpty() && isOlder(starting, RETRY)));
-    }
-
-    private static boolean isMadeFrom(PodView pod, ClusterSpec spec) {
-        return pod.template().equals(Optional.of(ServerConfig.template(spec)))
-                && ServerConfig.directives(spec).equals(pod.annotations().get(Markers.DIRECTIVES));
     }
 
     private boolean isOlder(Member member, Duration age) {

@@ -15,7 +15,7 @@ import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.plan.AccessFile;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,7 +63,7 @@ final class FileToStore {
         Optional<ExporterLogins.Wanted> wanted =
                 spec.flatMap(usable -> usable.server().exporter()).map(this::wanted);
         Set<String> inPods = facts.view().pods().values().stream()
-                .flatMap(pod -> ServerConfig.exporter(pod).stream())
+                .flatMap(pod -> PodRecipe.exporter(pod).stream())
                 .map(ExporterLogins::username)
                 .collect(Collectors.toSet());
         List<Account> accounts =

@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -55,6 +56,7 @@ class ActionJournalTest {
                 Placement.ANYWHERE,
                 List.of(),
                 new TreeMap<>(),
+                PodOptions.NONE,
                 Endpoint.PLAIN);
         return new KubernetesAction.CreateMember(
                 ONE, new ShardId(0), 0, replaces, spec, Fingerprint.of("a"), Fingerprint.of("b"));

@@ -8,11 +8,13 @@ import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.PodIds;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
@@ -187,7 +189,7 @@ public final class Goal {
         String wanted =
                 cluster.cluster().spec().data().own().ids().map(PodIds::text).orElse("");
         return pods.stream()
-                .filter(pod -> !wanted.equals(pod.pod().annotations().getOrDefault(PodIds.ANNOTATION, "")))
+                .filter(pod -> !wanted.equals(pod.pod().annotations().getOrDefault(PodOptions.IDS, "")))
                 .findFirst()
                 .map(pod -> "pod " + pod.key().name() + " runs as another user than the spec names");
     }
@@ -200,7 +202,7 @@ public final class Goal {
     }
 
     private Optional<String> outdated(Stored pod, ClusterSpec spec) {
-        if (!pod.pod().template().equals(ServerConfig.template(spec))) {
+        if (!pod.pod().template().equals(PodRecipe.of(spec).template())) {
             return Optional.of("pod " + pod.key().name() + " was created from outdated inputs");
         }
         SortedMap<String, String> expected = new TreeMap<>(spec.server().directives());

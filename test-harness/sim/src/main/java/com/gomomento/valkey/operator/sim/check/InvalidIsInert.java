@@ -9,7 +9,7 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.rollout.Hold;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
@@ -159,9 +159,10 @@ public final class InvalidIsInert extends Invariant {
     /** A repair may leave out the sidecars and the exporter of valid inputs. */
     private void allow(String cluster, ClusterSpec spec) {
         Set<String> templates = usable.computeIfAbsent(cluster, _ -> new TreeSet<>());
-        templates.add(ServerConfig.template(spec).hex());
-        templates.add(ServerConfig.template(spec.withServer(spec.server().withExporter(Optional.empty()))
+        templates.add(PodRecipe.of(spec).template().hex());
+        templates.add(PodRecipe.of(spec.withServer(spec.server().withExporter(Optional.empty()))
                         .withoutSidecars())
+                .template()
                 .hex());
     }
 

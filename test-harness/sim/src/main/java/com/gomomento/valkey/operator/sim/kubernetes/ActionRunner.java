@@ -4,7 +4,6 @@ import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
-import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
@@ -139,7 +138,7 @@ final class ActionRunner {
                 return failure.get();
             }
         }
-        return switch (writer.create(owner, podKey, pod(owner, member, claim))) {
+        return switch (writer.create(owner, podKey, pod(member, claim))) {
             case OwnedWriter.Made _ -> new ActionResult.Applied();
             case OwnedWriter.Existed(Stored there) when there.terminating() -> OwnedWriter.terminating(podKey);
             case OwnedWriter.Existed _ -> new ActionResult.AlreadyDone();
@@ -147,9 +146,8 @@ final class ActionRunner {
         };
     }
 
-    private static Content.Pod pod(ClusterDeclaration owner, CreateMember member, Optional<String> claim) {
-        SortedMap<String, String> annotations = new TreeMap<>(member.annotations());
-        owner.podIds().ifPresent(ids -> annotations.put(PodIds.ANNOTATION, ids.text()));
+    private static Content.Pod pod(CreateMember member, Optional<String> claim) {
+        SortedMap<String, String> annotations = member.annotations();
         Resources resources = member.spec().server().resources();
         return new Content.Pod(
                 member.shard(),

@@ -90,6 +90,6 @@ public record OwnFields(
         return cluster.withOverrides(overrides)
                 .withPassword(password)
                 .withManagedBudget(managedBudget)
-                .withPodIds(ids);
+                .withPodOptions(cluster.podOptions().withIds(ids));
     }
 }

@@ -354,7 +354,6 @@ public final class SimKubernetesPort implements KubernetesPort {
                 .moverAnnotations(manifest.moverAnnotations())
                 .overrides(manifest.overrides())
                 .password(manifest.password())
-                .podIds(manifest.podIds())
                 .managedBudget(manifest.managedBudget())
                 .failover(manifest.failover())
                 .authentication(manifest.authentication())

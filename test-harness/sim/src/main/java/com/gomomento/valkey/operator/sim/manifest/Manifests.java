@@ -209,7 +209,7 @@ public final class Manifests {
                 cluster.overrides(),
                 cluster.password(),
                 cluster.managedBudget(),
-                cluster.podIds(),
+                cluster.podOptions().ids(),
                 OwnFields.Chart.GONE,
                 Optional.of(cluster),
                 cluster.authentication());

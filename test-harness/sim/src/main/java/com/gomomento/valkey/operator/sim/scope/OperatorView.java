@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.ReplicationOffset;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.Role;
@@ -34,6 +35,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planning;
+import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -154,8 +156,9 @@ final class OperatorView {
                 Placement.ANYWHERE,
                 List.of(),
                 new TreeMap<>(),
+                PodOptions.NONE,
                 Endpoint.PLAIN);
-        return new Input(spec, ServerConfig.template(spec));
+        return new Input(spec, PodRecipe.of(spec).template());
     }
 
     private Observation observe(State state, Input input) {
@@ -199,7 +202,7 @@ final class OperatorView {
         SortedMap<String, String> annotations = new TreeMap<>();
         annotations.put(Markers.ACCESS, access);
         annotations.put(Markers.DIRECTIVES, "");
-        annotations.put(Markers.RESOURCES, ServerConfig.resources(input.spec()));
+        annotations.put(Markers.RESOURCES, PodRecipe.of(input.spec()).resourcesNote());
         return PodView.builder(name, pod.uid(), version(pod), pod.shard(), pod.phase(), LONG_AGO)
                 .ready(running)
                 .deadline(pod.terminating() ? Optional.of(NOW) : Optional.empty())

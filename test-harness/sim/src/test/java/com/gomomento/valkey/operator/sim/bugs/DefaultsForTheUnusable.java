@@ -50,6 +50,7 @@ final class DefaultsForTheUnusable implements Planning {
                 spec.placement(),
                 spec.acl(),
                 spec.podAnnotations(),
+                spec.podOptions(),
                 Endpoint.PLAIN);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.gomomento.valkey.operator.core.access.Binding;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.PodIds;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
@@ -80,7 +81,7 @@ class OneObjectTest {
         passed(world);
 
         assertThat(world.api().list(Kind.POD))
-                .extracting(pod -> pod.pod().annotations().get(PodIds.ANNOTATION))
+                .extracting(pod -> pod.pod().annotations().get(PodOptions.IDS))
                 .hasSize(4)
                 .containsOnly("1001:1002:1003");
     }

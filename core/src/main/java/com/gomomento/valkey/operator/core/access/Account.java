@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.access;
 
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.InternalUsers;
 import java.util.ArrayList;
@@ -18,8 +19,6 @@ import java.util.stream.Collectors;
  * @param permissions its root rules, then those of each selector; at least one
  */
 public record Account(String name, List<String> logins, List<String> permissions) {
-    /** The user that a connection is until it logs in. */
-    public static final String DEFAULT = "default";
 
     /** Only some Valkey releases print these words, and they grant no right. */
     private static final Set<String> IDLE = Set.of("", "sanitize-payload", "alldbs");
@@ -97,7 +96,7 @@ public record Account(String name, List<String> logins, List<String> permissions
 
     /** True if this is the user {@code default}, and may run every command on every key without a password. */
     public boolean opensServer() {
-        return name.equals(DEFAULT)
+        return name.equals(AclUser.DEFAULT)
                 && logins.containsAll(List.of("on", "nopass"))
                 && Permission.words(permissions.getFirst()).contains("~*")
                 && Permission.commands(permissions.getFirst()).reversed().stream()
@@ -108,7 +107,7 @@ public record Account(String name, List<String> logins, List<String> permissions
     /** True if a server with this {@code users.acl} is {@linkplain #opensServer open}. */
     public static boolean isOpen(String file) {
         return file.lines()
-                .filter(line -> line.startsWith("user " + DEFAULT + " "))
+                .filter(line -> line.startsWith("user " + AclUser.DEFAULT + " "))
                 .flatMap(line -> parse(line).stream())
                 .anyMatch(Account::opensServer);
     }

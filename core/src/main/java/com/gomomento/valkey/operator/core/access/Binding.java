@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.access;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.secret.PasswordBytes;
 import java.util.HexFormat;
@@ -31,9 +32,9 @@ public final class Binding {
         data.put("type", TYPE);
         data.put("host", host);
         data.put("port", Integer.toString(port));
-        data.put("username", Account.DEFAULT);
+        data.put("username", AclUser.DEFAULT);
         data.put(SecretText.PASSWORD_KEY, plain);
-        data.put("uri", scheme + "://" + Account.DEFAULT + ":" + percentEncoded(plain) + "@" + host + ":" + port);
+        data.put("uri", scheme + "://" + AclUser.DEFAULT + ":" + percentEncoded(plain) + "@" + host + ":" + port);
         authorities.ifPresent(pem -> data.put("ca.crt", pem));
         return new Catalog.Secret(data);
     }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.access;
 
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Endpoint;
@@ -206,7 +207,7 @@ public record ExporterLogins(
     private static Optional<Account> openDefault(List<Account> clients) {
         return clients.stream()
                 .filter(client ->
-                        client.name().equals(Account.DEFAULT) && client.logins().contains("nopass"))
+                        client.name().equals(AclUser.DEFAULT) && client.logins().contains("nopass"))
                 .findFirst();
     }
 

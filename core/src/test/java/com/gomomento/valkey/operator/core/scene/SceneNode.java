@@ -19,7 +19,6 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
 import com.gomomento.valkey.operator.core.plan.PodRecipe;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
 import java.time.Duration;
 import java.time.Instant;

@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.model.Sidecar;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.PodRecipe;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;

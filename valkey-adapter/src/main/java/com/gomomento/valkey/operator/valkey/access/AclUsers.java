@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.valkey.access;
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.Ruling;
 import com.gomomento.valkey.operator.core.access.ServerUsers;
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -227,7 +228,7 @@ public record AclUsers(Connections connections, FanOut fanOut, Limits limits) im
 
     /** Only connections of {@code default} can be about to log in as somebody else. */
     private static List<String> kill(String user, Duration spared) {
-        return spared.isZero() || !user.equals(Account.DEFAULT)
+        return spared.isZero() || !user.equals(AclUser.DEFAULT)
                 ? List.of("CLIENT", "KILL", "USER", user)
                 : List.of("CLIENT", "KILL", "USER", user, "MAXAGE", Long.toString(spared.toSeconds()));
     }

@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
 import com.gomomento.valkey.operator.core.access.AccessReport;
-import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.ExporterLogins;
 import com.gomomento.valkey.operator.core.access.PasswordHistory;
 import com.gomomento.valkey.operator.core.declare.Password;
@@ -82,7 +81,7 @@ final class Passwords {
             }
             case CREDENTIALS -> {
                 // A certificate can name the user default, but a spec lists it for clients that don't log in.
-                boolean byCertificate = certificates && !user.username().equals(Account.DEFAULT);
+                boolean byCertificate = certificates && !user.username().equals(AclUser.DEFAULT);
                 if (byCertificate || !user.passwordHashes().isEmpty()) {
                     yield Optional.empty();
                 }
@@ -102,7 +101,7 @@ final class Passwords {
         Optional<String> hash = Optional.ofNullable(
                         ExporterLogins.of(file.get()).passwords().get(login.username()))
                 .map(SecretText::sha256Hex);
-        String name = hash.isPresent() ? login.username() : Account.DEFAULT;
+        String name = hash.isPresent() ? login.username() : AclUser.DEFAULT;
         return users.stream()
                 .filter(user -> user.username().equals(name))
                 .noneMatch(user -> user.login() == AclUser.Login.NO_PASSWORD

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
 import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
@@ -87,7 +88,7 @@ record BindingStep(PasswordPort port, AccessFacts facts, GatedSecretWriter secre
                 && users.proven().containsAll(facts.servers().keySet())
                 && users.file().stream()
                         .flatMap(file -> Account.parseAll(file.users()).stream())
-                        .anyMatch(user -> user.name().equals(Account.DEFAULT)
+                        .anyMatch(user -> user.name().equals(AclUser.DEFAULT)
                                 && user.logins().contains(login));
     }
 

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.reconcile.access;
 
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.ServerUsers;
+import com.gomomento.valkey.operator.core.model.AclUser;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,23 +48,23 @@ final class Disconnects {
      * @param waited whether {@link #LOGIN_TIME} has passed since the first round
      */
     static ServerUsers.Changes inRounds(ServerUsers before, ServerUsers.Changes changes, boolean waited) {
-        Optional<Account> next = find(changes.set(), Account.DEFAULT);
+        Optional<Account> next = find(changes.set(), AclUser.DEFAULT);
         boolean begun = isMarked(before.accounts());
         boolean othersLogIn = before.accounts().stream()
                 .anyMatch(user -> !user.internal()
-                        && !user.name().equals(Account.DEFAULT)
+                        && !user.name().equals(AclUser.DEFAULT)
                         && user.logins().contains("on"));
-        if (next.isEmpty() || !(begun || (othersLogIn && changes.disconnect().contains(Account.DEFAULT)))) {
+        if (next.isEmpty() || !(begun || (othersLogIn && changes.disconnect().contains(AclUser.DEFAULT)))) {
             return changes;
         }
-        List<String> disconnect = Stream.concat(changes.disconnect().stream(), Stream.of(Account.DEFAULT))
+        List<String> disconnect = Stream.concat(changes.disconnect().stream(), Stream.of(AclUser.DEFAULT))
                 .distinct()
                 .toList();
         if (!isShutOut(next.get())) {
             return new ServerUsers.Changes(changes.set(), disconnect, changes.delete(), changes.replication());
         }
         List<Account> set = changes.set().stream()
-                .map(user -> user.name().equals(Account.DEFAULT) && !(begun && waited)
+                .map(user -> user.name().equals(AclUser.DEFAULT) && !(begun && waited)
                         ? new Account(user.name(), List.of("off", MARK), user.permissions())
                         : user)
                 .toList();
@@ -76,7 +77,7 @@ final class Disconnects {
     }
 
     private static boolean isMarked(List<Account> users) {
-        return find(users, Account.DEFAULT)
+        return find(users, AclUser.DEFAULT)
                 .filter(user -> user.logins().containsAll(List.of("off", MARK)))
                 .isPresent();
     }

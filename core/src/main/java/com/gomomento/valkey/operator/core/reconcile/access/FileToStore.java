@@ -108,7 +108,7 @@ final class FileToStore {
     /** The password of {@code spec.password} is one source wherever it is kept. So the old one also gets its grace period if the field names another Secret. */
     private PasswordHistory.Source source(DeclaredUsers.Reference reference) {
         UserDeclaration user = reference.user();
-        boolean ofField = user.username().equals(Account.DEFAULT)
+        boolean ofField = user.username().equals(AclUser.DEFAULT)
                 && Password.of(facts.declaration(), facts.catalog()).isPresent();
         return new PasswordHistory.Source(
                 user.username(),

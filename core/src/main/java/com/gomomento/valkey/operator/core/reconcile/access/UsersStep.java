@@ -190,7 +190,7 @@ final class UsersStep {
     /** A server that has loaded an old volume has a default user that is off and has all rights. */
     private static boolean hasUsersForLoad(ServerUsers server) {
         return server.accounts().stream()
-                .anyMatch(user -> user.name().equals(Account.DEFAULT)
+                .anyMatch(user -> user.name().equals(AclUser.DEFAULT)
                         && user.logins().equals(List.of("off"))
                         && user.rules().contains("+@all"));
     }

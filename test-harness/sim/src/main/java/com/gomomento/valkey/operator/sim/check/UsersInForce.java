@@ -1,10 +1,10 @@
 package com.gomomento.valkey.operator.sim.check;
 
-import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.BusPolicy;
 import com.gomomento.valkey.operator.core.declare.Authentication;
 import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
@@ -73,10 +73,10 @@ public final class UsersInForce extends Invariant {
                 Acl acl = process.server().acl();
                 Set<String> logins = new TreeSet<>(acl.logins());
                 // The connections of spec.password outlive their password, so S38 looks only at who can connect.
-                logins.removeIf(login -> password.isPresent() && login.startsWith(Account.DEFAULT + " "));
+                logins.removeIf(login -> password.isPresent() && login.startsWith(AclUser.DEFAULT + " "));
                 if (wanted.contains(OPEN) && logins.contains(OPEN)) {
                     // Opening a cluster closes no connection.
-                    logins.removeIf(login -> login.startsWith(Account.DEFAULT + " #"));
+                    logins.removeIf(login -> login.startsWith(AclUser.DEFAULT + " #"));
                 }
                 if (truth.podStays(process)
                         && !(logins.equals(wanted) && acl.list().changeable())) {

@@ -1,8 +1,8 @@
 package com.gomomento.valkey.operator.sim.check;
 
-import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.Binding;
 import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.volume.Storage;
@@ -41,7 +41,7 @@ public final class WorkingPassword extends Invariant {
                     && !process.server().serves().isEmpty()
                     && process.server().acl().servesClients()) {
                 check(
-                        process.server().acl().admits(Account.DEFAULT, password(after)),
+                        process.server().acl().admits(AclUser.DEFAULT, password(after)),
                         process + " refuses the password in " + after.key());
             }
         }
@@ -73,7 +73,7 @@ public final class WorkingPassword extends Invariant {
         return truth.roster().existing(cluster.uid()).stream()
                 .filter(process -> truth.podStays(process)
                         && process.server().acl().list().accounts().stream()
-                                .noneMatch(user -> user.name().equals(Account.DEFAULT)
+                                .noneMatch(user -> user.name().equals(AclUser.DEFAULT)
                                         && user.logins().containsAll(logins)
                                         && (user.logins().equals(logins) || hasLongGrace(cluster))))
                 .findFirst()

@@ -125,11 +125,6 @@ public record ClusterStatus(
         return message(DATA_LOST);
     }
 
-    /** Returns which data is gone for good, if this status says so and describes this generation. */
-    public Optional<String> loss(long generation) {
-        return observedGeneration == generation ? loss() : Optional.empty();
-    }
-
     /** Returns the restore or import that keeps clients from some shards, if there is one. */
     public Optional<Fill> unfinishedFill() {
         return fill.filter(Fill::isUnfinished);

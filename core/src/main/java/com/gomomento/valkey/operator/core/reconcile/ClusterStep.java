@@ -144,10 +144,6 @@ final class ClusterStep {
         return cluster;
     }
 
-    Context context() {
-        return context;
-    }
-
     Resolution resolution() {
         return resolution;
     }

@@ -11,6 +11,10 @@ import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
+import io.fabric8.kubernetes.api.model.SecretVolumeSource;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,8 +30,8 @@ final class MoverFiles {
     static final String DIR = "/etc/mover/";
 
     private final ClusterDeclaration owner;
-    private final List<Map<String, Object>> volumes = new ArrayList<>();
-    private final List<Map<String, Object>> mounts = new ArrayList<>();
+    private final List<Volume> volumes = new ArrayList<>();
+    private final List<VolumeMount> mounts = new ArrayList<>();
     private final Map<String, Object> json = new TreeMap<>();
 
     MoverFiles(ClusterDeclaration owner, MoverTask task) {
@@ -49,27 +53,28 @@ final class MoverFiles {
         return Json.text(json);
     }
 
-    List<Map<String, Object>> volumes() {
+    List<Volume> volumes() {
         return volumes;
     }
 
-    List<Map<String, Object>> mounts() {
+    List<VolumeMount> mounts() {
         return mounts;
     }
 
     /** Adds a volume, and returns its folder. */
-    String mount(String name, String kind, Map<String, Object> source, boolean readOnly) {
-        volumes.add(Map.of("name", name, kind, source));
+    String mount(VolumeBuilder volume, boolean readOnly) {
+        volumes.add(volume.build());
+        String name = volume.getName();
         String path = name.equals("tmp") ? "/tmp" : DIR + name;
-        mounts.add(Map.of("name", name, "mountPath", path, "readOnly", readOnly));
+        mounts.add(PodParts.writable(name, path).edit().withReadOnly(readOnly).build());
         return path;
     }
 
     /** Mounts only the keys that the mover needs. */
     private String secret(String volume, String name, boolean optional, String... keys) {
-        Map<String, Object> source = PodTemplate.secretKeys(name, keys);
-        source.put("optional", optional);
-        return mount(volume, "secret", source, true);
+        SecretVolumeSource source =
+                PodParts.secret(name, keys).withOptional(optional).build();
+        return mount(PodParts.volume(volume).withSecret(source), true);
     }
 
     private void addCredentials(Map<String, Object> fields, String volume, String name, String... keys) {
@@ -142,7 +147,7 @@ final class MoverFiles {
     private Map<String, Object> store(Store store, boolean readOnly) {
         return switch (store.place()) {
             case Store.Volume(String claim) -> {
-                String path = mount("store", "persistentVolumeClaim", Map.of("claimName", claim), readOnly);
+                String path = mount(PodParts.volume("store").withNewPersistentVolumeClaim(claim, null), readOnly);
                 yield Map.of("volume", Map.of("claimName", claim, "path", path));
             }
             case Store.S3 s3 -> {

@@ -8,7 +8,6 @@ import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.plan.Markers;
-import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -85,17 +84,17 @@ public final class MoverPod {
             List<String> avoids) {
         MoverUser user = task.job().user();
         MoverFiles files = new MoverFiles(owner, task);
-        files.mount("tmp", "emptyDir", Map.of(), false);
+        files.mount(PodParts.volume("tmp").withNewEmptyDir().endEmptyDir(), false);
         DownwardAPIVolumeSource taskFiles = new DownwardAPIVolumeSourceBuilder()
                 .withItems(PodParts.annotationFile("task.json", TASK), PodParts.annotationFile(CUT_OVER_FILE, CUT_OVER))
                 .build();
-        String folder = files.mount("task", "downwardAPI", Models.fields(taskFiles), true);
+        String folder = files.mount(PodParts.volume("task").withDownwardAPI(taskFiles), true);
 
         ContainerBuilder container = PodParts.container(CONTAINER, image, resources)
                 .withCommand(
                         "/opt/java/bin/java", "@/opt/valkey-operator/" + arguments(resources), folder + "/task.json")
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
-                .addToAdditionalProperties("volumeMounts", files.mounts());
+                .withVolumeMounts(files.mounts());
         new TreeMap<>(environment).forEach((name, value) -> container.addToEnv(PodParts.variable(name, value)));
         PodSpecBuilder spec = PodParts.spec(GRACE_SECONDS, owner.podOptions())
                 .withSecurityContext(PodParts.securityWithClaim(PodParts.ids(owner.podOptions(), fixedIds)))
@@ -105,7 +104,7 @@ public final class MoverPod {
                 .withTolerations(whileNodeIs("not-ready"), whileNodeIs("unreachable"))
                 .addAllToTolerations(PodPlacement.tolerations(owner.tolerations()))
                 .withContainers(container.build())
-                .addToAdditionalProperties("volumes", files.volumes());
+                .withVolumes(files.volumes());
         store(task.job()).flatMap(Store::serviceAccountName).ifPresent(spec::withServiceAccountName);
 
         Map<String, String> notes = new TreeMap<>(owner.moverAnnotations());

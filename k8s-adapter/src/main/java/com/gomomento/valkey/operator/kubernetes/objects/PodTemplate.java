@@ -12,7 +12,6 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.kubernetes.http.Models;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -25,7 +24,6 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -225,10 +223,5 @@ public final class PodTemplate {
         return member.spec().endpoint().tls().isPresent()
                 ? List.of(data, config, directives, access, PodParts.secretVolume("tls", Names.certificates(key)))
                 : List.of(data, config, directives, access);
-    }
-
-    /** Returns the source of a volume that has only these keys of a Secret. It can be changed. */
-    static Map<String, Object> secretKeys(String secret, String... keys) {
-        return Models.fields(PodParts.secret(secret, keys).build());
     }
 }

@@ -8,10 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The plain fields of pods that a company's policies may demand. A field in {@link #notes} replaces pods that run, and so does the affinity.
- * A field in {@link #digest} replaces only pods that can't start. Any other counts only for pods that are created later.
+ * A field in {@link #digest} replaces only pods that Kubernetes can't schedule or start, and says so. Any other counts only for pods that are created later.
  *
  * @param labels {@code spec.podLabels}
  * @param priorityClassName {@code spec.priorityClassName}
@@ -72,25 +73,24 @@ public record PodOptions(
                 .allMatch(note -> note.getValue().equals(annotations.getOrDefault(note.getKey(), "")));
     }
 
-    /** Returns a digest of the fields that may keep a pod from starting; empty without any. Pods store it, so an absent field must add nothing. */
+    /** Returns a digest of the fields that may keep a pod Pending; empty without any. Pods store it, so a field that is not set adds nothing. */
     public Optional<String> digest() {
-        Optional<String> digest = Optional.empty();
-        if (!with().serviceAccount(Optional.empty())
-                .ids(Optional.empty())
-                .build()
-                .equals(NONE)) {
-            digest = Optional.of(
-                    Fingerprint.of(labels.toString(), priorityClassName.orElse(""), imagePullSecrets.toString())
-                            .hex());
-        }
-        return extended(digest, ids.map(PodIds::text));
-    }
-
-    private static Optional<String> extended(Optional<String> digest, Optional<String> field) {
-        return field.map(text -> Fingerprint.of(text).hex())
-                .map(own ->
-                        digest.map(others -> Fingerprint.of(others, own).hex()).orElse(own))
-                .or(() -> digest);
+        boolean hasFirstFields = !labels.isEmpty()
+                || priorityClassName.isPresent()
+                || !imagePullSecrets.isEmpty()
+                || !affinity.isEmpty()
+                || livenessFailures.isPresent();
+        return Stream.of(
+                        // Pods of earlier releases store this part, so it must stay as it is. Each further field is a
+                        // part of its own.
+                        hasFirstFields
+                                ? Optional.of(Fingerprint.of(
+                                        labels.toString(), priorityClassName.orElse(""), imagePullSecrets.toString()))
+                                : Optional.<Fingerprint>empty(),
+                        ids.map(PodIds::text).map(Fingerprint::of))
+                .flatMap(Optional::stream)
+                .reduce((earlier, next) -> Fingerprint.of(earlier.hex(), next.hex()))
+                .map(Fingerprint::hex);
     }
 
     /** Returns a sentence for each value that can't be used. */

@@ -244,7 +244,7 @@ public sealed class Member permits LiveMember {
         return answer().map(Reachable::role).or(() -> record.status().role());
     }
 
-    /** Returns the slots that the server says it owns; none if it does not answer(). */
+    /** Returns the slots that the server says it owns; none if it does not answer. */
     public SlotSet slots() {
         return this instanceof LiveMember live ? live.self().slots() : SlotSet.EMPTY;
     }

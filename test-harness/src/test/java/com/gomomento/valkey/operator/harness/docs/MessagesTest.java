@@ -222,6 +222,8 @@ class MessagesTest {
                         CORE.resolve("declare"),
                         CORE.resolve("access"),
                         CORE.resolve("directive"),
+                        CORE.resolve("model/PodIds.java"),
+                        CORE.resolve("model/PodOptions.java"),
                         CORE.resolve("rollout/Queue.java"),
                         CORE.resolve("rollout/Rollouts.java"),
                         CORE.resolve("reconcile/adoption/AdoptionMessages.java"),

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,12 +57,12 @@ class LostWritesOnVolumesTest {
         assertThat(only(VolumeAction.Read.class, world.step()))
                 .extracting(read -> read.volume().name())
                 .containsExactly(volumeOf(primary));
-        read(primary, files -> files.growth = OptionalLong.of(growth));
+        world.readAs(primary, files -> files.growth = OptionalLong.of(growth));
 
         Plan plan = world.step();
 
         assertThat(Finding.of(world.volume(primary))).isEqualTo(Optional.ofNullable(finding));
-        assertThat(isReported(primary, plan)).isEqualTo(finding == null);
+        assertThat(world.isReported(primary, plan)).isEqualTo(finding == null);
         assertThat(deletedVolumes(plan)).doesNotContain(volumeOf(primary));
         Plan next = world.step();
         assertThat(deletedVolumes(next)).doesNotContain(volumeOf(primary));
@@ -74,9 +73,9 @@ class LostWritesOnVolumesTest {
     void aFileThatCannotBeComparedIsReported() {
         crash();
         world.step();
-        read(primary, files -> files.growth = OptionalLong.empty());
+        world.readAs(primary, files -> files.growth = OptionalLong.empty());
 
-        assertThat(isReported(primary, world.step())).isTrue();
+        assertThat(world.isReported(primary, world.step())).isTrue();
     }
 
     /** Later traffic on the successor would blur the comparison. */
@@ -86,7 +85,7 @@ class LostWritesOnVolumesTest {
         world.step();
         replica.offset += 5000;
         world.step();
-        read(primary, files -> files.growth = OptionalLong.of(300));
+        world.readAs(primary, files -> files.growth = OptionalLong.of(300));
 
         world.step();
 
@@ -100,14 +99,14 @@ class LostWritesOnVolumesTest {
         loseContact();
         crash();
         world.step();
-        read(primary, files -> {
+        world.readAs(primary, files -> {
             files.stoodAt(Role.REPLICA, replica.epoch, replica.slots);
             files.state = state;
             files.growth = growth == null ? OptionalLong.empty() : OptionalLong.of(growth);
             files.baseWrittenAt = scene.now.plusSeconds(base);
         });
 
-        assertThat(isReported(primary, world.step())).isEqualTo(reported);
+        assertThat(world.isReported(primary, world.step())).isEqualTo(reported);
     }
 
     @ParameterizedTest
@@ -121,7 +120,7 @@ class LostWritesOnVolumesTest {
         }
         crash();
         world.step();
-        read(primary, files -> files.growth = OptionalLong.of(growth));
+        world.readAs(primary, files -> files.growth = OptionalLong.of(growth));
 
         assertThat(deletedVolumes(world.step()).contains(volumeOf(primary))).isEqualTo(deleted);
     }
@@ -142,68 +141,13 @@ class LostWritesOnVolumesTest {
     @ParameterizedTest
     @CsvSource({"BLANK, true", "COMPLETE, false"})
     void aVolumeWithoutNotesGoesOnlyIfItIsReadAsBlank(Reading.State state, boolean deleted) {
-        dropReplicas();
+        world.dropReplicas();
         world.change(replica, volume -> volume.notes.keySet().retainAll(Set.of(VolumeNotes.CLUSTER)));
         assertThat(deletedVolumes(world.step())).isEmpty();
         world.read(replica, state);
         world.readWithoutNodes(replica);
 
         assertThat(deletedVolumes(world.step()).contains(volumeOf(replica))).isEqualTo(deleted);
-    }
-
-    @Test
-    void aReplicaThatHasVanishedIsKeptUnread() {
-        dropReplicas();
-
-        Plan plan = world.step();
-
-        assertThat(deletedVolumes(plan)).isEmpty();
-        assertThat(only(VolumeAction.Read.class, plan)).isEmpty();
-        assertThat(Finding.of(world.volume(replica))).contains(Finding.REPLICA);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"PRIMARY, true", "REPLICA, false"})
-    void aReplicaThatMayHaveBeenElectedIsReportedIfItWas(Role role, boolean reported) {
-        dropReplicas();
-        primary.epoch = 13;
-        world.step();
-        read(replica, files -> files.stoodAt(role, 7, primary.slots));
-
-        assertThat(isReported(replica, world.step())).isEqualTo(reported);
-    }
-
-    /** The majority may have elected the replica, and then have lost its power. Its primary then serves on with the same epoch. */
-    @Test
-    void aReplicaThatIsSilentWhileMostPrimariesAreOutOfSightIsRead() {
-        loseReplicaWithMostPrimaries();
-
-        assertThat(only(VolumeAction.Read.class, world.step()))
-                .extracting(read -> read.volume().name())
-                .contains(volumeOf(replica));
-    }
-
-    /** When the network partition ends, an elected replica gives up its slots and follows their owner. It may end after either step. */
-    @ParameterizedTest
-    @CsvSource({"PRIMARY, 1, true", "REPLICA, 2, true", "REPLICA, 1, false", "REPLICA, 0, false"})
-    void aReplicaOutOfSightIsReportedUnlessItsEpochRulesOutAnElection(Role role, int epochs, boolean reported) {
-        loseReplicaWithMostPrimaries();
-        long epoch = primary.epoch + epochs;
-        primary.epoch += 2;
-        world.step();
-        read(replica, files -> files.stoodAt(role, epoch, role == Role.PRIMARY ? SlotSet.EMPTY : primary.slots));
-
-        assertThat(isReported(replica, world.step())).isEqualTo(reported);
-    }
-
-    private void loseReplicaWithMostPrimaries() {
-        List<SceneNode> beyond =
-                scene.nodes.stream().filter(node -> node.shard > 0).toList();
-        beyond.forEach(node -> node.answers = false);
-        replica.answers = false;
-        world.step();
-        beyond.forEach(node -> node.answers = true);
-        dropReplicas();
     }
 
     @ParameterizedTest
@@ -213,7 +157,7 @@ class LostWritesOnVolumesTest {
         world.step();
         String counted = new UnusedTime(Duration.ofHours(1), scene.now).text();
         world.change(primary, volume -> volume.notes.put(UnusedTime.ANNOTATION, counted));
-        read(primary, files -> {
+        world.readAs(primary, files -> {
             files.growth = OptionalLong.of(300);
             files.writtenAt = scene.now.plusSeconds(writtenAfterSeconds);
         });
@@ -228,7 +172,7 @@ class LostWritesOnVolumesTest {
     void aVolumeWithLostWritesIsNotSkippedWhileNoOtherHasTheData() {
         crash();
         replica.appendOnlyFile = Optional.of(VolumeScene.REWRITING);
-        read(primary, files -> files.growth = OptionalLong.of(9000));
+        world.readAs(primary, files -> files.growth = OptionalLong.of(9000));
 
         assertThat(deletedVolumes(world.step())).doesNotContain(volumeOf(primary));
         assertThat(VolumeNotes.standing(world.volume(primary))).isNotEqualTo(VolumeNotes.Standing.SKIPPED);
@@ -241,7 +185,7 @@ class LostWritesOnVolumesTest {
         scene.node(1, 0).slots = scene.node(1, 0).slots.plus(replica.slots);
         replica.slots = SlotSet.EMPTY;
         world.step();
-        read(primary, files -> files.growth = OptionalLong.of(300));
+        world.readAs(primary, files -> files.growth = OptionalLong.of(300));
 
         assertThat(world.step().status().loss()).isEmpty();
         assertThat(Finding.of(world.volume(primary))).contains(Finding.COMPARED);
@@ -270,12 +214,12 @@ class LostWritesOnVolumesTest {
         crash();
         world.step();
         scene.told = Optional.of(scene.statusWith(Fill.begin(MoverUser.RESTORE, Optional.empty(), 0)));
-        read(primary, files -> files.growth = OptionalLong.of(9000));
-        assertThat(isReported(primary, world.step())).isFalse();
+        world.readAs(primary, files -> files.growth = OptionalLong.of(9000));
+        assertThat(world.isReported(primary, world.step())).isFalse();
 
         scene.told = Optional.empty();
 
-        assertThat(isReported(primary, world.step())).isTrue();
+        assertThat(world.isReported(primary, world.step())).isTrue();
     }
 
     @Test
@@ -346,7 +290,7 @@ class LostWritesOnVolumesTest {
         crash();
         world.skip(primary);
 
-        assertThat(isReported(primary, world.step())).isTrue();
+        assertThat(world.isReported(primary, world.step())).isTrue();
         assertThat(VolumeNotes.standing(world.volume(primary))).isEqualTo(VolumeNotes.Standing.SKIPPED);
     }
 
@@ -376,16 +320,9 @@ class LostWritesOnVolumesTest {
         world.stepAfter(21);
         assertThat(deletedVolumes(world.stepAfter(5))).as("it is unread").doesNotContain(volumeOf(primary));
 
-        read(primary, files -> files.writtenAt = Scene.NOW.plusSeconds(writtenAfterSeconds));
+        world.readAs(primary, files -> files.writtenAt = Scene.NOW.plusSeconds(writtenAfterSeconds));
 
-        assertThat(isReported(primary, world.step())).isEqualTo(reported);
-    }
-
-    private boolean isReported(SceneNode node, Plan plan) {
-        boolean told = plan.status().loss().orElse("").contains("volume " + volumeOf(node) + " is kept");
-        assertThat(VolumeNotes.standing(world.volume(node)) == VolumeNotes.Standing.SKIPPED)
-                .isEqualTo(told);
-        return told;
+        assertThat(world.isReported(primary, world.step())).isEqualTo(reported);
     }
 
     private void loseContact() {
@@ -403,16 +340,6 @@ class LostWritesOnVolumesTest {
         replica.slots = primary.slots;
         replica.epoch = scene.nextEpoch();
         scene.nodes.remove(primary);
-        dropReplicas();
-    }
-
-    private void dropReplicas() {
-        scene.replicas = 0;
-        scene.nodes.removeIf(node -> node.follows.isPresent());
-    }
-
-    private void read(SceneNode node, Consumer<EditedReading> files) {
-        world.read(node, Reading.State.COMPLETE);
-        world.reread(node, files);
+        world.dropReplicas();
     }
 }

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
@@ -354,5 +356,25 @@ final class VolumeScene {
         readers.put(
                 volumeOf(node),
                 new VolumeReader(volumeOf(node), "reader", scene.now, false, Optional.empty(), trouble, result));
+    }
+
+    /** True if a plan reports lost writes on the volume of a node. Such a volume must be skipped, too. */
+    boolean isReported(SceneNode node, Plan plan) {
+        boolean told = plan.status().loss().orElse("").contains("volume " + volumeOf(node) + " is kept");
+        assertThat(VolumeNotes.standing(volume(node)) == VolumeNotes.Standing.SKIPPED)
+                .isEqualTo(told);
+        return told;
+    }
+
+    /** All replicas vanish, and the spec asks for none. */
+    void dropReplicas() {
+        scene.replicas = 0;
+        scene.nodes.removeIf(node -> node.follows.isPresent());
+    }
+
+    /** A node's volume is read as complete, with these differences. */
+    void readAs(SceneNode node, Consumer<EditedReading> files) {
+        read(node, Reading.State.COMPLETE);
+        reread(node, files);
     }
 }

@@ -139,7 +139,7 @@ class Options(unittest.TestCase):
         self.assertEqual(0, rendered["Deployment/valkey-operator"]["spec"]["replicas"])
 
     def test_values_for_a_large_fleet_agree_with_the_patch_in_the_manual(self) -> None:
-        values, patch = map(yaml.safe_load, re.findall(r"(?s)```yaml\n(.*?)```", (ROOT / "docs/user/SIZING.md").read_text()))
+        values, patch = map(yaml.safe_load, re.findall(r"(?s)```yaml\n(.*?)```", (ROOT / "docs/user/INSTALL.md").read_text()))
         container = pod(render(values))["spec"]["containers"][0]
         self.assertEqual([{field: container[field] for field in ("name", "command", "resources")}],
                          patch["spec"]["template"]["spec"]["containers"])

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Two clusters with a ValkeyConfig each share a ValkeyImage, whose change fails in the first. docs/user/ROLLOUTS.md shows the rest. */
+/** Two clusters with a ValkeyConfig each share a ValkeyImage, whose change fails in the first. docs/user/CATALOG.md shows the rest. */
 @ScenarioTest
 @LeavesOperatorAlone
 class RolloutIT {

@@ -18,7 +18,7 @@ public record Explanation(Plan plan, List<Part> parts) {
     /**
      * What one rule added to a plan.
      *
-     * @param rule the rule's class, such as {@code RollRule}; docs/dev/DECISIONS.md describes each. It may also be another part of the
+     * @param rule the rule's class, such as {@code RollRule}; docs/dev/RULES.md describes each. It may also be another part of the
      *     planner, such as {@code Planner} for an input that can't be used
      * @param actions what it asked for. A paused cluster's plan has none of them
      * @param reasons what it told users

@@ -15,13 +15,13 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/dev/DECISIONS.md is made from the rules' own Javadoc, in the planner's groups. Written anew with
+ * docs/dev/RULES.md is made from the rules' own Javadoc, in the planner's groups. Written anew with
  * {@code -Dtest.jvm.args=-Dtranscripts.write=true}.
  */
 class DecisionTableTest {
 
     private static final Path SOURCES = Path.of("src/main/java/com/gomomento/valkey/operator/core/plan");
-    private static final Path PAGE = Path.of("../docs/dev/DECISIONS.md");
+    private static final Path PAGE = Path.of("../docs/dev/RULES.md");
     private static final List<String> PARTS = List.of("Gap", "Action", "Evidence", "Guard", "Invariants");
     private static final Pattern LINK = Pattern.compile("\\{@(?:code|link) ([^}]*)}");
 
@@ -36,12 +36,15 @@ class DecisionTableTest {
 
     private static String page() throws IOException {
         StringBuilder page = new StringBuilder("""
-                # Decisions
+                # Rules of the planner
 
-                The planner runs these rules from top to bottom in each step. A *repair* also runs while the spec is Invalid, and a *change*
-                does not, except that `RebalanceRule` finishes a resharding. Each name begins with its package under `core.plan`. This page
-                is generated from the rules' Javadoc, which also says what evidence each rule needs and what is
-                checked once more just before its action.
+                Use this page to find the rule behind an action. The planner runs the rules from top to bottom in each step.
+                A *repair* also runs while the spec is Invalid. A *change* does not, except that `RebalanceRule` finishes a
+                resharding. Each name begins with its package under `core.plan`.
+
+                `DecisionTableTest` writes this page from the rules' Javadoc, so edit the Javadoc. It also says which evidence
+                a rule needs, and what is checked once more just before the action. The [decision records](../adr/README.md)
+                give the reasons.
                 """);
         for (Planner.Group group : Planner.GROUPS) {
             page.append("\n## ")

@@ -43,7 +43,7 @@ class ReleasedProgramsTest {
         assertThat(java("example.embedding.Logging")).contains("{\"message\":\"order stored\",\"items\":3}");
     }
 
-    /** The changelog tells those who implement KubernetesPort to add these methods. */
+    /** docs/dev/EMBEDDING.md tells those who implement KubernetesPort to add these methods. */
     private void takeUpgradeStep() throws IOException {
         Path port = folder.resolve("src/main/java/example/embedding/MemoryKubernetes.java");
         Files.writeString(port, Files.readString(port).replaceFirst("}\\s*$", """

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the page about a kept volume. Only that volume has the page's key, and its file ends in the middle of a write. */
+/** Follows the steps that copy keys from a volume. Only that volume has the page's key, and its file ends in the middle of a write. */
 @ScenarioTest
 @LeavesOperatorAlone
 class KeptVolumeIT {

@@ -9,10 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Follows the page about a kept volume, for a claim on which the key {@code entry} has the value {@code kept}. {@code version} is that of the servers. */
+/** Follows the steps that copy keys from a volume, for a claim on which the key {@code entry} has the value {@code kept}. {@code version} is that of the servers. */
 public record KeptVolumePage(Claims claims, String claim, String version, Path folder) {
 
-    static final String PAGE = "docs/user/KEPT_VOLUMES.md";
+    static final String PAGE = "docs/user/RECOVERY.md";
+    static final String HEADING = "Copy keys from a volume";
 
     /** Takes all steps but the last, after which the cluster has the value under {@code entry:kept}. */
     public void copyBack() throws IOException, InterruptedException {
@@ -40,7 +41,7 @@ public record KeptVolumePage(Claims claims, String claim, String version, Path f
     }
 
     private static List<Pages.Block> steps() {
-        return Pages.blocks(PAGE).stream()
+        return Pages.section(PAGE, HEADING).stream()
                 .filter(block -> !block.language().equals("text"))
                 .toList();
     }
@@ -61,8 +62,9 @@ public record KeptVolumePage(Claims claims, String claim, String version, Path f
     private String adapted(Pages.Block block) {
         return block.commands()
                 .replace("default", claims.cluster().namespace())
-                .replace("journal-8c04d", claim)
-                .replace("journal", claims.cluster().name())
+                .replace("shop-valkey-8c04d", claim)
+                .replace("shop-valkey", claims.cluster().name())
+                .replace("memory: 1Gi", "memory: 128Mi")
                 .replace("valkey:9.1.2", "valkey:" + version);
     }
 

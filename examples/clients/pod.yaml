@@ -1,4 +1,4 @@
-# A pod that connects to the sample cluster. docs/user/CLIENTS.md explains it.
+# A pod that connects to the cluster shop-valkey of the quickstart. docs/user/CLIENTS.md explains it.
 apiVersion: v1
 kind: Pod
 metadata:
@@ -11,7 +11,7 @@ spec:
       image: docker.io/valkey/valkey:9.1.2 # Replace the image and the command with your own.
       command: [sh, -c, 'REDISCLI_AUTH=`cat $VALKEY_LOGIN/password` valkey-cli -c -u $VALKEY_URL set app:greeting hello']
       envFrom:
-        - configMapRef: {name: sample-connection}
+        - configMapRef: {name: shop-valkey-connection}
       env:
         - name: VALKEY_CA           # This file exists only if the cluster has TLS.
           value: /etc/valkey/ca.crt
@@ -22,6 +22,6 @@ spec:
         - {name: login, mountPath: /etc/valkey-login, readOnly: true}
   volumes:
     - name: valkey
-      configMap: {name: sample-connection}
+      configMap: {name: shop-valkey-connection}
     - name: login
-      secret: {secretName: sample-app}
+      secret: {secretName: shop-valkey-app}

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the page "Migrate from Bitnami or another Helm chart" with real Helm, while clients write to the old address. */
+/** Follows the section "From a Helm chart" of the page "Migrate" with real Helm, while clients write to the old address. */
 @ScenarioTest
 @LeavesOperatorAlone
 class MigrateIT {

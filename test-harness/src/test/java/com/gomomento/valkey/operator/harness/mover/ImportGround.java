@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The servers and movers of one test of the import. */
 final class ImportGround implements AutoCloseable {
-    /** The rights that docs/user/IMPORT.md names. */
+    /** The rights that docs/user/MIGRATE.md names. */
     static final String TO_FOLLOW = "+info +psync +replconf +cluster|nodes +client|pause +client|unpause";
 
     /** The least rights for a scan. */

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** The steps of docs/user/PASSWORDS.md under clients that write all the time, and what a real exporter makes of such changes. */
+/** The steps of docs/user/USERS.md under clients that write all the time, and what a real exporter makes of such changes. */
 @ScenarioTest
 @LeavesOperatorAlone
 class PasswordsIT {

@@ -88,7 +88,7 @@ class WeeksTest {
                     ours.shards(),
                     peer.shards()));
         }
-        Path page = Path.of("../docs/user/AUTOSCALING.md");
+        Path page = Path.of("../docs/dev/SCALING.md");
         Path plot = page.resolveSibling("autoscaling.svg");
         if (Boolean.getBoolean("transcripts.write")) {
             Files.writeString(page, Files.readString(page).replaceFirst("\\| daily.*\n(\\|.*\n)*", rows.toString()));

@@ -1,4 +1,7 @@
-# A job queue for production. docs/user/JOB_QUEUE.md creates its Secrets and roles, and explains the quota.
+# A job queue for production, with its own ValkeyImage, ValkeyConfig and user. For a new cluster, take production.yaml.
+# It needs the roles of role.yaml, and three Secrets in its namespace: jobs-app with the key password, jobs-tls with tls.crt, tls.key
+# and ca.crt, and jobs-s3 with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Write your own bucket and region below.
+# The quota has room for the servers and four more of their size: a spare server, a full sync, the mover, and your application.
 # Give it a new namespace: Pod Security and the quota apply to all pods there, and "kubectl delete -f" deletes the namespace.
 apiVersion: v1
 kind: Namespace

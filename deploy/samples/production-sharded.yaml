@@ -1,4 +1,7 @@
-# A sharded cluster for production. docs/user/PRODUCTION.md creates its Secrets and roles, and explains the quota.
+# A sharded cluster for production, with its own ValkeyImage, ValkeyConfig and user. For a new cluster, take production.yaml.
+# It needs the roles of role.yaml, and three Secrets in its namespace: orders-app with the key password, orders-tls with tls.crt, tls.key
+# and ca.crt, and orders-s3 with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Write your own bucket and region below.
+# The quota has room for the servers and four more of their size: a spare server, a full sync, the mover, and your application.
 # Give it a new namespace: Pod Security and the quota apply to all pods there, and "kubectl delete -f" deletes the namespace.
 apiVersion: v1
 kind: Namespace

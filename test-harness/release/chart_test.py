@@ -247,13 +247,10 @@ class Options(unittest.TestCase):
                          {f"{port['protocol']} {port['port']}" for rule in policy["egress"] if "to" not in rule for port in rule["ports"]})
 
     def test_network_policies_are_the_enforced_samples(self) -> None:
-        """NetworkPoliciesIT runs the two sample files. The chart and the production guide have copies of their policies."""
-        def sample(name: str) -> dict[str, Tree]:
-            return objects((DEPLOY / "samples" / name).read_text())
-
-        operator, servers = "NetworkPolicy/valkey-operator", "NetworkPolicy/orders-valkey"
-        self.assertEqual(sample("operator-network-policy.yaml")[operator]["spec"], render({"networkPolicy": {"enabled": True}})[operator]["spec"])
-        self.assertEqual(sample("network-policies.yaml")[servers], sample("production.yaml")[servers])
+        """NetworkPoliciesIT runs the two sample files. The chart has a copy of the operator's policy, and GuideTest compares the others."""
+        sample = objects((DEPLOY / "samples/operator-network-policy.yaml").read_text())
+        operator = "NetworkPolicy/valkey-operator"
+        self.assertEqual(sample[operator]["spec"], render({"networkPolicy": {"enabled": True}})[operator]["spec"])
 
     def test_network_policy_takes_peers_and_ports(self) -> None:
         extra, scrapers = {"ports": [{"protocol": "UDP", "port": 8125}]}, [{"podSelector": {"matchLabels": {"app": "prometheus"}}}]

@@ -4,32 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A production guide, and its manifest. */
+/** A shipped manifest for production with its own ValkeyImage, ValkeyConfig and user. Users run both, and so do the production weeks. */
 public enum Guide {
-    SHARDED("PRODUCTION.md", "production-sharded.yaml", "sales", "orders"),
-    QUEUE("JOB_QUEUE.md", "production-queue.yaml", "workers", "jobs");
+    SHARDED("production-sharded.yaml", "sales", "orders"),
+    QUEUE("production-queue.yaml", "workers", "jobs");
 
-    /** The roles that both guides apply, relative to the checkout. */
+    /** The roles that both manifests need, relative to the checkout. */
     public static final String ROLES = "deploy/samples/role.yaml";
 
-    final String page;
-    final String file;
-    final String namespace;
-    final String cluster;
+    private final String file;
+    private final String namespace;
+    private final String cluster;
 
-    Guide(String page, String file, String namespace, String cluster) {
-        this.page = "docs/user/" + page;
+    Guide(String file, String namespace, String cluster) {
         this.file = "deploy/samples/" + file;
         this.namespace = namespace;
         this.cluster = cluster;
     }
 
+    /** True for the page that {@link GuideRun} follows. */
     static boolean isGuide(String page) {
-        return Stream.of(values()).anyMatch(guide -> guide.page.equals(page));
+        return page.equals(GuideRun.PAGE);
     }
 
     /** Reads the manifest as it is shipped. */
@@ -42,7 +43,7 @@ public enum Guide {
         return Manifest.parse(text().replace(cluster, otherCluster).replace(namespace, otherNamespace));
     }
 
-    String text() {
+    private String text() {
         return String.join("\n", Pages.lines(file)) + "\n";
     }
 
@@ -54,6 +55,43 @@ public enum Guide {
                     .toList());
         }
 
+        /**
+         * Returns a copy with what a page adds. An object with an {@code apiVersion} is a further object, and any other has fields for
+         * the only object of its kind.
+         */
+        Manifest with(List<Pages.Block> blocks) {
+            Manifest sum = new Manifest(
+                    new ArrayList<>(objects.stream().map(ObjectNode::deepCopy).toList()));
+            for (Pages.Block block : blocks) {
+                for (ObjectNode object : parse(block.commands()).objects()) {
+                    if (object.has("apiVersion")) {
+                        sum.objects().add(object);
+                    } else {
+                        merge(object, sum.only(object.required("kind").asString()));
+                    }
+                }
+            }
+            return new Manifest(List.copyOf(sum.objects()));
+        }
+
+        /** A cluster has one store, so that field is replaced as a whole. */
+        private static void merge(ObjectNode fields, ObjectNode target) {
+            fields.forEachEntry((name, value) -> {
+                if (value instanceof ObjectNode inner
+                        && target.get(name) instanceof ObjectNode present
+                        && !name.equals("store")) {
+                    merge(inner, present);
+                } else {
+                    target.set(name, value);
+                }
+            });
+        }
+
+        /** Returns the objects as a file for kubectl. */
+        String json() {
+            return objects.stream().map(Serialization::asJson).collect(Collectors.joining("\n"));
+        }
+
         /** Returns the objects of a kind. */
         public List<ObjectNode> all(String kind) {
             return objects.stream()
@@ -63,8 +101,12 @@ public enum Guide {
 
         /** Returns the spec of the only object of a kind. */
         public ObjectNode spec(String kind) {
+            return only(kind).withObject("/spec");
+        }
+
+        private ObjectNode only(String kind) {
             assertThat(all(kind)).as(kind).hasSize(1);
-            return all(kind).getFirst().withObject("/spec");
+            return all(kind).getFirst();
         }
 
         /** Returns a quantity in that spec, in cores, bytes or pieces. */

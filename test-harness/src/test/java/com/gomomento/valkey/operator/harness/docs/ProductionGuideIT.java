@@ -14,6 +14,12 @@ import org.junit.jupiter.api.io.TempDir;
 class ProductionGuideIT {
     @Test
     void theGuideWorks(Scenario scenario, @TempDir Path folder) throws IOException, InterruptedException {
-        new GuideRun(Guide.SHARDED, scenario, folder).follow();
+        new GuideRun(GuideRun.shipped(), scenario, folder).follow();
+    }
+
+    @Test
+    void theGuideWorksForAShardedCluster(Scenario scenario, @TempDir Path folder)
+            throws IOException, InterruptedException {
+        new GuideRun(GuideRun.changed(GuideRun.SHARDED), scenario, folder).follow();
     }
 }

@@ -13,29 +13,31 @@ import com.gomomento.valkey.operator.harness.scenario.Scenario;
 import com.gomomento.valkey.operator.harness.scenario.ScenarioFailure;
 import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
 import com.gomomento.valkey.operator.harness.scenario.ValkeyClusterHandle;
-import io.fabric8.kubernetes.client.utils.Serialization;
+import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Applies the manifest of each platform's page under that platform's rules, and takes a backup. The API server checks the manifest as it is
+ * Applies the page's manifest with each platform's fields under that platform's rules, and takes a backup. The API server checks it as it is
  * written, but stores only a copy with local volumes and a local store. So no mover looks for a cloud or for its credentials.
  */
 @ScenarioTest
 @LeavesOperatorAlone
 class PlatformPagesIT {
     private static final Duration LIMIT = Duration.ofMinutes(4);
-    private static final String PASSWORD = "password of the application";
+    private static final String PAGE = "docs/user/PLATFORMS.md";
+    private static final String CLUSTER = "shop-valkey";
 
     @TempDir
     private Path folder = Path.of(".");
@@ -62,25 +64,21 @@ class PlatformPagesIT {
 
     private void followWithS3(PlatformRules platform, Scenario scenario) throws IOException {
         try (SeaweedFs server = Backups.s3Server(folder)) {
-            follow(platform, scenario, Optional.of(new Backups(scenario).s3(server, "sessions")));
-            assertThat(server.keys("sessions/first/")).anyMatch(key -> key.endsWith(".rdb"));
+            follow(platform, scenario, Optional.of(new Backups(scenario).s3(server, CLUSTER)));
+            assertThat(server.keys(CLUSTER + "/first/")).anyMatch(key -> key.endsWith(".rdb"));
         }
     }
 
     private void follow(PlatformRules platform, Scenario scenario, Optional<Map<String, Object>> s3)
             throws IOException {
         Kubectl kubectl = scenario.bench().kubectl();
-        String written = Pages.blocks("docs/user/" + platform.page() + ".md", "yaml")
-                .getFirst()
-                .commands()
-                .replace("namespace: shop", "namespace: " + scenario.namespace());
-        kubectl.run("apply", "--dry-run=server", "-f", file("written", written));
+        Guide.Manifest written = written(platform);
+        kubectl.run("apply", "--dry-run=server", "-f", file("written", here(written, scenario)));
         String rules = file("rules", Manifests.forThisKubernetes(platform.policies(), scenario));
-        String local = file("local", local(written, platform, scenario, s3));
+        String local = file("local", here(local(written, platform, scenario, s3), scenario));
         try {
             kubectl.run("apply", "-f", rules);
             Patience.until(LIMIT, "the rules to be in force", () -> refusesProbe(scenario));
-            scenario.secret("sessions-app", Map.of("password", PASSWORD));
             kubectl.run("apply", "-f", local);
             assertWorks(scenario);
         } finally {
@@ -88,14 +86,43 @@ class PlatformPagesIT {
         }
     }
 
+    /** Returns the page's manifest with what the platform's section adds. */
+    private static Guide.Manifest written(PlatformRules platform) {
+        Guide.Manifest manifest = Guide.Manifest.parse(
+                        Pages.blocks(PAGE, "yaml").getFirst().commands())
+                .with(Pages.section(PAGE, platform.heading()));
+        return manifest.spec("ValkeyCluster").at("/backup/store").has("volume")
+                ? manifest.with(Pages.section(PAGE, "Backups on a volume"))
+                : manifest;
+    }
+
+    private static String here(Guide.Manifest manifest, Scenario scenario) {
+        return manifest.json().replace("\"shop\"", "\"" + scenario.namespace() + "\"");
+    }
+
+    private static String generatedPassword(Scenario scenario) {
+        Secret secret = Patience.untilFound(
+                LIMIT,
+                "the Secret for applications",
+                () -> Optional.ofNullable(scenario.bench()
+                        .client()
+                        .secrets()
+                        .inNamespace(scenario.namespace())
+                        .withName(CLUSTER + "-app")
+                        .get()));
+        return new String(Base64.getDecoder().decode(secret.getData().get("password")), StandardCharsets.UTF_8);
+    }
+
     private static void assertWorks(Scenario scenario) {
-        Door app = Door.OPEN.as("app", PASSWORD);
-        ValkeyClusterHandle cluster = scenario.handle("sessions").through(app);
+        // The timeline of a failure shows only clusters that have a handle.
+        ValkeyClusterHandle handle = scenario.handle(CLUSTER);
+        Door app = Door.OPEN.as("default", generatedPassword(scenario));
+        ValkeyClusterHandle cluster = handle.through(app);
         cluster.awaitState("Active", LIMIT);
         Patience.until(
                 LIMIT,
                 "the primary's Service",
-                () -> app.opens("sessions-primary." + scenario.namespace() + ".svc.cluster.local"));
+                () -> app.opens(CLUSTER + "-primary." + scenario.namespace() + ".svc.cluster.local"));
         assertThat(scenario.bench()
                         .client()
                         .services()
@@ -104,7 +131,7 @@ class PlatformPagesIT {
                         .getItems())
                 .filteredOn(service -> service.getSpec().getType().equals("LoadBalancer"))
                 .extracting(service -> service.getMetadata().getName())
-                .containsExactly("sessions-primary");
+                .containsExactly(CLUSTER + "-primary");
         assertThat(cluster.livePods().getFirst().getSpec().getVolumes())
                 .anyMatch(volume -> volume.getPersistentVolumeClaim() != null);
 
@@ -122,39 +149,40 @@ class PlatformPagesIT {
         }
     }
 
-    /** Returns the manifest for this Kubernetes. Its cluster-scoped objects get the scenario's name, because scenarios run beside each other. */
-    private static String local(
-            String written, PlatformRules platform, Scenario scenario, Optional<Map<String, Object>> s3) {
-        String renamed = written.replace("valkey-9-1-2", scenario.namespace())
-                .replace("configRef: sessions", "configRef: " + scenario.namespace())
-                .replaceAll("roleRef: (writer|cluster-client)", "roleRef: " + scenario.fullRole());
-        Map<String, ObjectNode> byKind = Stream.of(renamed.split("(?m)^---$"))
-                .map(document -> Serialization.unmarshal("---\n" + document, ObjectNode.class))
-                .collect(Collectors.toMap(object -> object.path("kind").asString(), object -> object));
-        byKind.keySet().removeAll(List.of("StorageClass", "PersistentVolume"));
-        byKind.forEach((kind, object) -> {
-            switch (kind) {
-                case "PersistentVolumeClaim" ->
-                    object.withObject("/spec").remove(List.of("storageClassName", "volumeName"));
-                case "ValkeyConfig" -> {
-                    object.withObject("/metadata").put("name", scenario.namespace());
-                    // Only Autopilot has a rule for the size, and other scenarios need the room.
-                    if (!platform.equals(PlatformRules.GKE)) {
-                        object.withObject("/spec/resources").put("cpu", "100m").put("memory", "96Mi");
-                    }
-                }
-                case "ValkeyCluster" -> {
-                    object.withObject("/spec").put("replicasPerShard", 0);
-                    object.withObject("/spec/storage").put("storageClassName", "local");
-                    object.withObject("/spec/backup").put("suspend", true);
-                    if (object.at("/spec/backup/store").has("s3")) {
-                        object.withObject("/spec/backup").putPOJO("store", s3.orElseThrow());
-                    }
-                }
-                default -> assertThat(kind).isIn("ServiceAccount", "ValkeyImage");
-            }
-        });
-        return byKind.values().stream().map(Serialization::asJson).collect(Collectors.joining("\n"));
+    /** Returns the manifest for this Kubernetes. A ValkeyConfig of the scenario stands for the default, because others run beside it. */
+    private static Guide.Manifest local(
+            Guide.Manifest written, PlatformRules platform, Scenario scenario, Optional<Map<String, Object>> s3) {
+        Guide.Manifest local = new Guide.Manifest(written.objects().stream()
+                .filter(object -> !List.of("StorageClass", "PersistentVolume")
+                        .contains(object.path("kind").asString()))
+                .map(ObjectNode::deepCopy)
+                .toList());
+        assertThat(local.objects())
+                .extracting(object -> object.path("kind").asString())
+                .isSubsetOf("ServiceAccount", "PersistentVolumeClaim", "ValkeyCluster");
+        local.all("PersistentVolumeClaim")
+                .forEach(claim -> claim.withObject("/spec").remove(List.of("storageClassName", "volumeName")));
+        String config = scenario.make(
+                ValkeyKind.CONFIG,
+                scenario.namespace() + "-overrides",
+                Map.of(
+                        "baseRef", scenario.plainConfig(),
+                        "authentication", "Required",
+                        "overrides", Map.of("maxCpu", "500m", "maxMemory", "1Gi")));
+        ObjectNode cluster = local.spec("ValkeyCluster").put("configRef", config);
+        // If the scenario's ValkeyConfig has a user, the operator generates a password only on request.
+        cluster.putObject("password");
+        cluster.put("replicasPerShard", 0);
+        // Only Autopilot has a rule for the size, and other scenarios need the room.
+        if (!platform.equals(PlatformRules.GKE)) {
+            cluster.withObject("/resources").put("cpu", "100m").put("memory", "96Mi");
+        }
+        cluster.withObject("/storage").put("storageClassName", "local");
+        cluster.withObject("/backup").put("suspend", true);
+        if (cluster.at("/backup/store").has("s3")) {
+            cluster.withObject("/backup").putPOJO("store", s3.orElseThrow());
+        }
+        return local;
     }
 
     private String file(String name, String content) throws IOException {

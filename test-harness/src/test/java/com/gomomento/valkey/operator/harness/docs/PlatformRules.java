@@ -6,14 +6,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a platform demands, as admission policies. Its page in the manual links the sources. Where a platform would accept an object and do
+ * What a platform demands, as admission policies. Its section of the manual links the sources. Where a platform would accept an object and do
  * the wrong thing, such as making a public load balancer, the policy refuses the object.
  *
- * @param page the name of that page
+ * @param heading the heading of that section
  * @param rules expressions that every new object must meet
  * @param podPatches an expression for the patches that a new pod gets
  */
-record PlatformRules(String page, List<String> rules, Optional<String> podPatches) {
+record PlatformRules(String heading, List<String> rules, Optional<String> podPatches) {
     /** The name of a ConfigMap that the policy refuses, which shows that it is in force. */
     static final String PROBE = "refused-probe";
 
@@ -57,7 +57,7 @@ record PlatformRules(String page, List<String> rules, Optional<String> podPatche
 
     /** Sources: "About pre-allocated security context constraints values", {@code endpoint_admission.go}, and the AWS cloud provider. */
     static final PlatformRules OPENSHIFT = new PlatformRules(
-            "OPENSHIFT",
+            "OpenShift",
             List.of(
                     annotated(AWS + "internal", "true"),
                     of(

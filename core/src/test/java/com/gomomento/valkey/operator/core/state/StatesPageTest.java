@@ -18,6 +18,9 @@ class StatesPageTest {
 
     private static final Path FOLDER = Path.of("../docs/dev");
 
+    /** From this heading on, the page is not generated. */
+    private static final String RULES = "## Rules and limits";
+
     private static final double MIDDLE = 200;
     private static final double RING = 150;
     private static final double CIRCLE = 40;
@@ -27,11 +30,12 @@ class StatesPageTest {
 
     @Test
     void thePageHasTheTables() throws IOException {
+        String page = Files.readString(FOLDER.resolve("STATES.md"));
         assertFile("STATES.md", """
                 # States
 
                 The package `core.state` has both state machines. No rule reads a state to find its next step. Each step derives the state from
-                what it observes ([ADR 1](../adr/0001-gaps-not-phases.md)). This page is generated from the tables in that package, and the simulator
+                what it observes ([ADR 1](../adr/0001-gaps-not-phases.md)). The tables here are generated from that package, and the simulator
                 checks every transition against them ([S41](INVARIANTS.md)). [Status](../user/STATUS.md#states) says what each state means to users.
 
                 ## A cluster
@@ -47,9 +51,11 @@ class StatesPageTest {
 
                 ![The transitions of the next table](node-lifecycles.svg)
 
+                %s
                 %s""".formatted(
                         table(ClusterStates.TRANSITIONS, ClusterState::word),
-                        table(NodeLifecycles.TRANSITIONS, Lifecycle::word)));
+                        table(NodeLifecycles.TRANSITIONS, Lifecycle::word),
+                        page.substring(page.indexOf(RULES))));
     }
 
     @Test

@@ -21,14 +21,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/user/MESSAGES.md has every message that {@code status} can show, and no other. The page writes {@code …} for what
- * varies; the fixed words between are compared with the texts in core's sources. Parts of messages that mean nothing alone are in
- * message-parts.txt.
+ * docs/user/STATUS.md shows the first words of the messages that need an explanation, and messages.txt has all other messages that
+ * {@code status} can show. Both write {@code …} for what varies; the fixed words between are compared with the texts in core's sources.
+ * Parts of messages that mean nothing alone are in message-parts.txt.
  */
 class MessagesTest {
 
-    private static final String PAGE = "docs/user/MESSAGES.md";
+    private static final String PAGE = "docs/user/STATUS.md";
     private static final String LOG_PAGE = "docs/user/LOGGING.md";
+    private static final String OTHERS = "test-harness/src/test/resources/messages.txt";
     private static final String PARTS = "test-harness/src/test/resources/message-parts.txt";
     private static final Path CORE = Pages.ROOT.resolve("core/src/main/java/com/gomomento/valkey/operator/core");
     private static final Path TLS_FILE_CHECK = Pages.ROOT.resolve(
@@ -100,8 +101,8 @@ class MessagesTest {
     }
 
     @Test
-    void thePageHasTheMessagesOfTheCode() {
-        List<Message> page = Stream.concat(onPage().stream(), parts()).toList();
+    void thePageAndTheListsHaveTheMessagesOfTheCode() {
+        List<Message> page = Stream.concat(whole(), listed(PARTS)).toList();
         List<Message> code = inCode();
         List<Message> stale = new ArrayList<>(
                 page.stream().filter(message -> !message.isIn(code)).toList());
@@ -124,23 +125,24 @@ class MessagesTest {
         }
         stale.forEach(message -> todo.append("\n\ndelete  ").append(message));
         assertThat(todo.isEmpty()).as("""
-            %s does not have the messages of the code. … stands for what varies.
+            %s and its lists do not have the messages of the code. … stands for what varies.
+            A whole message belongs in %s. If it needs an explanation, its first words belong on the page, too.
             A part of a message that means nothing alone belongs in %s.%s
-            """, PAGE, PARTS, todo).isTrue();
+            """, PAGE, OTHERS, PARTS, todo).isTrue();
     }
 
     @Test
-    void noMessageOnThePageBeginsInTheMiddleOfASentence() {
-        assertThat(onPage())
+    void noMessageBeginsInTheMiddleOfASentence() {
+        assertThat(whole())
                 .filteredOn(message -> message.words().matches("[,:;].*"))
                 .as("parts that belong in %s", PARTS)
                 .isEmpty();
     }
 
-    /** The transcripts have whole messages, so the page itself must have their beginnings. */
+    /** The transcripts have whole messages, so their beginnings must not be mere parts. */
     @Test
-    void thePageHasTheMessagesOfTheTranscripts() throws IOException {
-        List<Pattern> known = onPage().stream()
+    void theMessagesOfTheTranscriptsAreKnown() throws IOException {
+        List<Pattern> known = whole()
                 .flatMap(message -> Arrays.stream(message.words().split("; ")))
                 .filter(words -> !words.replace("…", "").isBlank())
                 .map(words -> Pattern.compile(Arrays.stream(words.split("…", -1))
@@ -164,7 +166,7 @@ class MessagesTest {
             }
         }
         assertThat(unknown)
-                .as("messages that %s lacks, each with a transcript that has it", PAGE)
+                .as("messages that %s and %s lack, each with a transcript that has it", PAGE, OTHERS)
                 .isEmpty();
     }
 
@@ -186,32 +188,27 @@ class MessagesTest {
         assertThat(logged).as("what the code logs, and %s names", LOG_PAGE).containsAll(alerts);
     }
 
-    /** What stands in code font in the first column of a table, and the lines of text blocks. */
-    private static List<Message> onPage() {
-        List<Message> messages = new ArrayList<>();
-        List<String> lines = Pages.lines(PAGE);
-        boolean inBlock = false;
-        for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i);
-            String place = PAGE + ":" + (i + 1);
-            if (line.startsWith("```")) {
-                inBlock = line.equals("```text");
-            } else if (inBlock) {
-                messages.add(new Message(place, line));
-            } else if (line.startsWith("| `")) {
-                CODE.matcher(line.split("\\|", -1)[1])
-                        .results()
-                        .forEach(code -> messages.add(new Message(place, code.group(1))));
-            }
-        }
-        return messages;
+    private static Stream<Message> whole() {
+        return Stream.concat(onPage(), listed(OTHERS));
     }
 
-    private static Stream<Message> parts() {
-        List<String> lines = Pages.lines(PARTS);
+    /** What stands in code font in the first column of a table of messages. */
+    private static Stream<Message> onPage() {
+        List<String> lines = Pages.lines(PAGE);
+        assertThat(lines).contains("## Messages");
+        return IntStream.range(lines.indexOf("## Messages"), lines.size())
+                .filter(i -> lines.get(i).startsWith("| `"))
+                .boxed()
+                .flatMap(i -> CODE.matcher(lines.get(i).split("\\|", -1)[1])
+                        .results()
+                        .map(code -> new Message(PAGE + ":" + (i + 1), code.group(1))));
+    }
+
+    private static Stream<Message> listed(String file) {
+        List<String> lines = Pages.lines(file);
         return IntStream.range(0, lines.size())
-                .filter(i -> !lines.get(i).startsWith("#"))
-                .mapToObj(i -> new Message(PARTS + ":" + (i + 1), lines.get(i)));
+                .filter(i -> !lines.get(i).isBlank() && !lines.get(i).startsWith("#"))
+                .mapToObj(i -> new Message(file + ":" + (i + 1), lines.get(i)));
     }
 
     /** All texts of a statement make one message. */

@@ -6,6 +6,8 @@ import com.gomomento.valkey.operator.core.declare.OwnedDirectives;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The manual's tables of directives. {@code -Dtranscripts.write=true} writes them. */
 class ConfigurationPageTest {
     private static final String FIRST_HEADING = "### Directives that change on running pods\n";
-    private static final String TABLE_HEAD = "\n| directive | a server takes |\n|---|---|\n";
+    private static final String TABLE_HEAD = "\n| a server takes | directives |\n|---|---|\n";
     private static final String ALL_RELEASES = "8.0-" + Directive.NEWEST.release();
 
     @Test
@@ -37,11 +39,17 @@ class ConfigurationPageTest {
         assertThat(page).hasContent(expected);
     }
 
+    /** Directives that take the same values share a row. */
     private static String table(boolean live) {
-        return Directive.all().stream()
+        Map<String, String> rows = Directive.all().stream()
                 .filter(row -> Directive.nameOf(row.name()).equals(row.name()))
                 .filter(row -> row.live() == live && !OwnedDirectives.owns(row.name()))
-                .map(ConfigurationPageTest::line)
+                .collect(Collectors.groupingBy(
+                        ConfigurationPageTest::values,
+                        LinkedHashMap::new,
+                        Collectors.mapping(ConfigurationPageTest::names, Collectors.joining(", "))));
+        return rows.entrySet().stream()
+                .map(row -> "| " + row.getKey() + " | " + row.getValue() + " |\n")
                 .collect(Collectors.joining("", TABLE_HEAD, ""));
     }
 
@@ -53,18 +61,20 @@ class ConfigurationPageTest {
                 .collect(Collectors.joining("`, `", "`", "`"));
     }
 
-    private static String line(Directive row) {
+    private static String names(Directive row) {
         String names = Directive.all().stream()
                 .map(Directive::name)
                 .filter(name -> Directive.nameOf(name).equals(row.name()))
                 .distinct()
-                .collect(Collectors.joining("`, `", "`", "`"));
+                .collect(Collectors.joining("` or `", "`", "`"));
         String releases = Stream.of(row.first().release(), row.last().release())
                 .distinct()
                 .collect(Collectors.joining("-"));
-        String only = releases.equals(ALL_RELEASES) ? "" : " (" + releases + ")";
-        // The page explains units once, above its tables.
-        String values = Syntax.allowed(row).replaceAll("^a number without a unit, |, such as 16mb$", "");
-        return "| " + names + only + " | " + values + " |\n";
+        return releases.equals(ALL_RELEASES) ? names : names + " (" + releases + ")";
+    }
+
+    /** The page explains units once, above its tables. */
+    private static String values(Directive row) {
+        return Syntax.allowed(row).replaceAll("^a number without a unit, |, such as 16mb$", "");
     }
 }

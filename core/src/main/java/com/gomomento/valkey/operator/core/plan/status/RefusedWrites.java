@@ -32,9 +32,10 @@ final class RefusedWrites {
         // The cluster stays Active, because autoscaling would stop otherwise.
         if (directives.getOrDefault("maxmemory-policy", "noeviction").equalsIgnoreCase("noeviction")) {
             first(situation, answer -> isFull(answer.memory()))
-                    .ifPresent(member ->
-                            draft.advise("pod " + member.name() + " has reached maxmemory and may not evict keys, so it"
-                                    + " refuses writes; raise resources.memory or set maxmemory-policy"));
+                    .ifPresent(
+                            member -> draft.advise(
+                                    "pod " + member.name() + " has reached maxmemory and may not evict keys, so it"
+                                            + " refuses writes; raise resources.memory, or set maxmemory-policy if the cluster may lose keys"));
         }
     }
 

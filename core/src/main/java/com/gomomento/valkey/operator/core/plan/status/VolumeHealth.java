@@ -101,7 +101,7 @@ public final class VolumeHealth {
         }
         return "the last rewrite of the append-only file of pod " + member.name() + " has failed; if volume "
                 + volume.name()
-                + " is full, raise spec.storage.size, and then run BGREWRITEAOF or wait up to an hour for the server's next try";
+                + " is full, raise spec.storage.size, and the server tries again within an hour";
     }
 
     /** The suggested size is a power of two, so that the message changes rarely. */

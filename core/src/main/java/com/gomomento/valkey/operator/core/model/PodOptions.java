@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * The plain fields of pods that a company's policies may demand. A field in {@link #notes} replaces pods that run, and so does the affinity.
- * A field in {@link #digest} replaces only pods that Kubernetes can't schedule or start, and says so. Any other counts only for pods that are created later.
+ * A field in {@link #digest} replaces only pods that Kubernetes reports as unschedulable or unable to start. Any other field counts only for
+ * pods that are created later.
  *
  * @param labels {@code spec.podLabels}
  * @param priorityClassName {@code spec.priorityClassName}

@@ -301,6 +301,19 @@ public record Ledger(
      * @param harm what a move of slots has done to clients
      */
     public record Refusal(String reason, boolean definite, int times, Instant retryAt, Optional<MoveHarm> harm) {
+        /** Some refusals are over in a moment, for example if an object of a deleted cluster of the same name is in the way. */
+        private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+
+        /** An API server that goes on refusing does so for a while, for example because of a quota, an admission rule or a missing right. */
+        private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+
+        private static final int DOUBLINGS = 4;
+
+        /** Returns the pause before the next try of an action that was definitely refused so many times in a row. */
+        public static Duration pauseAfter(int times) {
+            return times > DOUBLINGS ? LONGEST_PAUSE : FIRST_PAUSE.multipliedBy(1L << (times - 1));
+        }
+
         /** Creates the refusal of an action that has done no harm. */
         public Refusal(String reason, boolean definite, int times, Instant retryAt) {
             this(reason, definite, times, retryAt, Optional.empty());
@@ -309,6 +322,15 @@ public record Ledger(
         /** True if the next try is not due yet. */
         public boolean holdsAt(Instant now) {
             return retryAt.isAfter(now);
+        }
+
+        /** True if the pauses between the refused tries add up to at least this time. */
+        public boolean hasLasted(Duration time) {
+            Duration lasted = Duration.ZERO;
+            for (int tries = 1; tries < times && lasted.compareTo(time) < 0; tries++) {
+                lasted = lasted.plus(pauseAfter(tries));
+            }
+            return lasted.compareTo(time) >= 0;
         }
     }
 

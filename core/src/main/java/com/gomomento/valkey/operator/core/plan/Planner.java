@@ -338,9 +338,7 @@ public final class Planner {
         boolean changed = !ledger.refusals().isEmpty()
                 && valid.flatMap(spec -> ledger.lastGood()
                                 .filter(old -> old.generation() != spec.generation()
-                                        || !PodRecipe.of(old)
-                                                .template()
-                                                .equals(PodRecipe.of(spec).template())))
+                                        || !PodRecipe.haveSameTemplate(old, spec)))
                         .isPresent();
         if (!changed) {
             return ledger;

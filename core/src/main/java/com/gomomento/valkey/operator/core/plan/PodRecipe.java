@@ -64,6 +64,11 @@ public record PodRecipe(
                 Directives.of(server.directives()).text());
     }
 
+    /** True if the pods of both specs have the same {@link #template}. */
+    public static boolean haveSameTemplate(ClusterSpec one, ClusterSpec other) {
+        return of(one).template.equals(of(other).template);
+    }
+
     /** Returns the annotations by which a new pod notes this recipe. */
     public SortedMap<String, String> notes() {
         SortedMap<String, String> notes = partsOfTemplate();

@@ -25,6 +25,7 @@ import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Volume;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,9 +46,6 @@ import java.util.function.Predicate;
 public final class RetireRule implements Rule.Repair {
 
     private static final int GRACE_SECONDS = 30;
-
-    /** The tries to create a pod take longer than {@link #GRACE_SECONDS} only from this one on. */
-    private static final int REFUSALS_IN_A_GRACE_PERIOD = 7;
 
     @Override
     public void apply(Situation situation, Draft draft) {
@@ -333,11 +331,14 @@ public final class RetireRule implements Rule.Repair {
                 .toList();
     }
 
-    /** A quota refuses the successor of a lost member until that member's pod has ended. No replica in sync must go for that. */
+    /**
+     * A quota refuses the successor of a lost member until that member's pod has ended. No replica in sync must go for that. The text of a
+     * refusal does not tell reliably whether room is the cause, so every refusal gets this time.
+     */
     private static boolean mayGetRoomSoon(Member member, Situation situation) {
         return situation
                 .refusalOfPod(member)
-                .filter(refusal -> refusal.times() < REFUSALS_IN_A_GRACE_PERIOD)
+                .filter(refusal -> !refusal.hasLasted(Duration.ofSeconds(GRACE_SECONDS)))
                 .isPresent();
     }
 

@@ -147,8 +147,7 @@ record MemberSize(LiveMember member, PodView pod, Sizing sizing, Situation situa
                             Markers.RESIZED_TO,
                             "",
                             Markers.OWN_SIZE,
-                            new SizeNote(limits, 0, false)
-                                    .text(PodRecipe.of(spec).resourcesNote())),
+                            new SizeNote(limits, 0, false).text(recipe.resourcesNote())),
                     draft);
         }
     }

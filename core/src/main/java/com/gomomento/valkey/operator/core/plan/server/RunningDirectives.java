@@ -12,7 +12,6 @@ import com.gomomento.valkey.operator.core.plan.ClientLimits;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer;
 import com.gomomento.valkey.operator.core.plan.Markers;
-import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.UnwritablePods;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
@@ -66,7 +65,7 @@ public final class RunningDirectives {
      */
     RunningDirectives(
             ClusterSpec spec, boolean formed, Collection<Member> members, Templates templates, Ledger ledger) {
-        this.target = read(PodRecipe.of(spec).directives());
+        this.target = read(Directives.of(spec.server().directives()).text());
         this.resources = spec.server().resources();
         this.answers = ledger.directives();
         this.ledger = ledger;

@@ -30,10 +30,7 @@ final class StartPlacement {
     static Placement of(Volume volume, Situation situation) {
         ClusterSpec spec = situation.spec().resolved();
         return LastPod.placement(volume, situation)
-                .filter(last -> volume.bound()
-                        && !PodRecipe.of(spec.withPlacement(last))
-                                .template()
-                                .equals(PodRecipe.of(spec).template()))
+                .filter(last -> volume.bound() && !PodRecipe.haveSameTemplate(spec.withPlacement(last), spec))
                 .map(last -> either(spec.placement(), last))
                 .orElse(spec.placement());
     }

@@ -52,9 +52,8 @@ record StartSpec(Volume volume, Situation situation) {
     String words() {
         if (hasFailed()
                 && earlier()
-                        .map(last -> PodRecipe.of(last).template())
-                        .equals(Optional.of(
-                                PodRecipe.of(PodInputs.serverAlone(wanted())).template()))
+                        .filter(last -> PodRecipe.haveSameTemplate(last, PodInputs.serverAlone(wanted())))
+                        .isPresent()
                 && PodInputs.hasSidecars(wanted())) {
             return " without sidecars, because a pod with them has failed";
         }

@@ -13,15 +13,6 @@ import java.util.TreeMap;
 /** Decides when a refused action may be tried again. A refusal costs the other side work, so it is not repeated in a hot loop. */
 public final class Refusals {
 
-    /** Some refusals are over in a moment, for example if an object of a deleted cluster of the same name is in the way. */
-    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-
-    /**
-     * An API server that goes on refusing does so for a while, for example because of a quota, an admission rule or a missing
-     * right.
-     */
-    private static final Duration RETRY = Duration.ofSeconds(10);
-
     /**
      * If no answer came, a new observation soon tells whether the action was done. Each further try waits twice as long. The
      * command itself may keep the server from answering, for example if it moves a key of gigabytes.
@@ -60,7 +51,7 @@ public final class Refusals {
                 case ActionResult.Told ignored -> next.remove(key);
                 case ActionResult.AlreadyDone ignored -> next.remove(key);
                 case ActionResult.Rejected(String reason) ->
-                    next.put(key, new Ledger.Refusal(reason, true, times, now.plus(afterRefusal(times))));
+                    next.put(key, new Ledger.Refusal(reason, true, times, now.plus(Ledger.Refusal.pauseAfter(times))));
                 case ActionResult.Unknown(String reason, Optional<MoveHarm> harm) ->
                     next.put(
                             key,
@@ -73,10 +64,5 @@ public final class Refusals {
             }
         });
         return next;
-    }
-
-    private static Duration afterRefusal(int times) {
-        Duration doubled = FIRST_RETRY.multipliedBy(1L << Math.min(times - 1, MAX_DOUBLINGS));
-        return doubled.compareTo(RETRY) < 0 ? doubled : RETRY;
     }
 }

@@ -131,9 +131,9 @@ class BrowserTest(unittest.TestCase):
     def test_the_words_of_an_evaluator_lead_to_their_pages(self) -> None:
         for word, page in (
             ("persistence", "user/VOLUMES/"),
-            ("high availability", "user/PROMISE/"),
-            ("split brain", "user/PROMISE/"),
-            ("RPO", "user/PROMISE/"),
+            ("high availability", "user/FAILURES/"),
+            ("split brain", "user/FAILURES/"),
+            ("RPO", "user/FAILURES/"),
             ("disaster recovery", "user/BACKUP/"),
             ("failover", "user/FAILURES/"),
             ("sizing", "user/CLUSTER_SIZE/"),
@@ -142,6 +142,15 @@ class BrowserTest(unittest.TestCase):
         ):
             with self.subTest(word):
                 self.assert_search_leads_to(word, page)
+
+    def test_an_old_address_leads_to_its_section(self) -> None:
+        self.browser.get(self.home + "user/TWO_OPERATORS/")
+        self.wait.until(
+            lambda browser: (
+                browser.current_url == self.home + "user/INSTALL/#run-two-operators"
+            ),
+            "no redirect",
+        )
 
     def test_the_front_page_has_a_manifest_and_a_picture(self) -> None:
         self.browser.get(self.home)
@@ -162,7 +171,7 @@ class BrowserTest(unittest.TestCase):
             lambda _: "Reference" in self.text(".md-sidebar--primary"), "no sidebar"
         )
         self.wait.until(
-            lambda _: "spec.shards" in self.text(".md-sidebar--secondary"),
+            lambda _: "spec.storage" in self.text(".md-sidebar--secondary"),
             "no contents",
         )
 

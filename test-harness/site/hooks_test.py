@@ -1,7 +1,10 @@
-"""The hooks render lists and boxes as GitHub does, and leave broken links for MkDocs to report."""
+"""The hooks render lists and boxes as GitHub does, and leave broken links for MkDocs to report. Old addresses keep working."""
 
+import os
 import re
+import subprocess
 import unittest
+from pathlib import Path
 
 import hooks
 from markdown import markdown
@@ -71,3 +74,29 @@ class HooksTest(unittest.TestCase):
             "https://example.com/README.md",
         ):
             self.assertIsNone(hooks.resolve(hooks.INDEX, link), link)
+
+
+class AddressesTest(unittest.TestCase):
+    site = Path(os.environ["SITE"])
+
+    def test_each_page_that_git_has_seen_has_an_address(self) -> None:
+        pages = subprocess.check_output(
+            ["git", "log", "--no-renames", "--name-only", "--format=", "--", "docs/user/*.md"],
+            cwd=hooks.ROOT,
+            text=True,
+        ).split()
+        self.assertTrue(pages)
+        for page in set(pages):
+            address = page.removeprefix("docs/").removesuffix(".md")
+            self.assertTrue((self.site / address / "index.html").exists(), page)
+
+    def test_each_redirect_leads_to_a_heading_that_exists(self) -> None:
+        redirects = [
+            (page, *found.groups())
+            for page in self.site.glob("user/*/index.html")
+            if (found := re.search(r'url=([^"#]+)#([^"]+)"', page.read_text()))
+        ]
+        self.assertTrue(redirects)
+        for page, folder, anchor in redirects:
+            target = (page.parent / folder / "index.html").read_text()
+            self.assertTrue(f'id="{anchor}"' in target, page)

@@ -3,8 +3,8 @@
 
 SITE_SOURCES=$ROOT/test-harness/site
 SITE_TOOLS=$CACHE/site
-# The theme would announce its successor with each build.
-SITE_PYTHON=(env NO_MKDOCS_2_WARNING=1 "$SITE_TOOLS/bin/python" -B)
+# The theme and the redirects would each announce a successor with each build.
+SITE_PYTHON=(env NO_MKDOCS_2_WARNING=1 DISABLE_MKDOCS_2_WARNING=true "$SITE_TOOLS/bin/python" -B)
 
 ensure_site_tools() {
     mkdir -p "$CACHE"

@@ -1177,7 +1177,7 @@ spec:
                       type: string
                       description: >-
                         What happens to a shard that has lost all its copies. With Empty, it comes back without keys. With Restore, it is
-                        refilled from the newest backup, if there is one. With Wait, its slots are not served until you choose one of the
+                        restored from the newest backup, if there is one. With Wait, its slots are not served until you choose one of the
                         other two. Default: Wait, or Empty if maxmemory-policy begins with allkeys-.
                       enum: [Empty, Restore, Wait]
                 bootstrap:
@@ -1800,7 +1800,7 @@ spec:
                 restore:
                   type: object
                   description: >-
-                    The progress of spec.bootstrap.restore, of a restore into the running cluster, or of the refill of shards that have lost
+                    The progress of spec.bootstrap.restore, of a restore into the running cluster, or of the restore of shards that have lost
                     all their copies.
                   properties: &progress
                     state:
@@ -1821,10 +1821,10 @@ spec:
                       description: When that backup was taken.
                     slots:
                       type: string
-                      description: The slots that are refilled, such as 0-5460.
+                      description: The slots that are restored, such as 0-5460.
                     shards:
                       type: array
-                      description: Indexes of the shards that are refilled.
+                      description: Indexes of the shards that are restored.
                       items: {type: integer, format: int32}
                     attempt:
                       type: integer
@@ -1879,7 +1879,7 @@ spec:
                         completedAt:
                           type: string
                           format: date-time
-                          description: When the restore ended. Other backups from before that time refill no lost shard.
+                          description: When the restore ended. Other backups from before that time restore no lost shard.
                 import:
                   type: object
                   description: The progress of spec.bootstrap.import.

@@ -21,7 +21,7 @@ spec:
     schedule: "0 3 * * *"
     timeZone: Europe/Berlin
     retention: {count: 7}
-    onShardLoss: Restore      # A shard that has lost all its copies is refilled from the newest backup.
+    onShardLoss: Restore      # A shard that has lost all its copies is restored from the newest backup.
 ---
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyBackup

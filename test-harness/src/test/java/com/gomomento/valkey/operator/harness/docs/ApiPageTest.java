@@ -33,16 +33,16 @@ class ApiPageTest {
     private static final Pattern EXAMPLE = Pattern.compile(" ?Example: .*");
 
     /** A default that the operator applies, and not the API server. */
-    private static final Pattern UNSET = Pattern.compile(
-            " ?(?:Default:|If it is (?:not set(?: here or in a base)?|set neither here nor in a base),"
+    private static final Pattern UNSET =
+            Pattern.compile(" ?(?:Default:|If it is (?:not set(?: here or in a base)?|set neither here nor in a base),"
                     + "(?: it is| the key is)) ([\\w.]+)\\.(?= |$)");
 
     /** One row is enough for Kubernetes' own structures. */
     private static final Set<String> OF_KUBERNETES = Set.of("affinity", "tolerations", "namespaceSelector");
 
     /** Fields of a status that only {@code kubectl explain} describes: the operator's notes, and lists beside their counts. */
-    private static final Pattern LEFT_OUT = Pattern.compile(
-            "status\\.(targetSpec|formedAt|ancestry|clusterUID|leftovers|podUID|\\w+Clusters)");
+    private static final Pattern LEFT_OUT =
+            Pattern.compile("status\\.(targetSpec|formedAt|ancestry|clusterUID|leftovers|podUID|\\w+Clusters)");
 
     private static final Long LONGEST_NAME = 253L;
 
@@ -235,7 +235,8 @@ class ApiPageTest {
     }
 
     private static String checked(Stream<String> rules) {
-        String list = rules.map(rule -> "- " + escaped(withoutRemedy(rule)) + "\n").collect(Collectors.joining());
+        String list =
+                rules.map(rule -> "- " + escaped(withoutRemedy(rule)) + "\n").collect(Collectors.joining());
         return list.isEmpty() ? "" : "\nThese rules apply:\n\n" + list;
     }
 
@@ -298,7 +299,9 @@ class ApiPageTest {
 
     private static String type(JSONSchemaProps field) {
         if (!field.getEnum().isEmpty()) {
-            return field.getEnum().stream().map(value -> value.asString()).collect(Collectors.joining("`, `", "`", "`"));
+            return field.getEnum().stream()
+                    .map(value -> value.asString())
+                    .collect(Collectors.joining("`, `", "`", "`"));
         }
         if (field.getItems() != null) {
             String item = type(field.getItems().getSchema());

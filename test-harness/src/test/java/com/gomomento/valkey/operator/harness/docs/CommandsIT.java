@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.harness.logs.GuestOperator;
 import com.gomomento.valkey.operator.harness.scenario.DisturbsKubernetes;
-import com.gomomento.valkey.operator.harness.scenario.LocalCluster;
+import com.gomomento.valkey.operator.harness.scenario.Kubectl;
 import com.gomomento.valkey.operator.harness.scenario.Manifests;
 import com.gomomento.valkey.operator.harness.scenario.OperatorLog;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
 import com.gomomento.valkey.operator.harness.scenario.Scenario;
 import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
 import com.gomomento.valkey.operator.harness.scenario.ValkeyClusterHandle;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,23 +21,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every command that a page shows is run against this instance, and must print what the page shows after it. Those that would end the
- * instance or are this run themselves are on a list, each with its reason. A block that needs a real disaster has its reason on the page. The commands restart the operator and drain a Kubernetes node.
+ * Follows each page alone, as a reader does who has only done the quickstart. Every command must print what the page shows after it.
+ * Commands that would end this instance, or that are this run themselves, are on a list with their reasons. A block that needs a real
+ * disaster has its reason on the page. {@code VALKEY_OPERATOR_IT_PAGES} chooses pages by a regular expression.
  */
 @ScenarioTest
 @DisturbsKubernetes
 class CommandsIT {
 
     private static final Duration FORMED = Duration.ofMinutes(2);
+    private static final String CATALOG = "deploy/catalog.yaml";
+    private static final String SAMPLE = "deploy/samples/cluster-3x1.yaml";
+    private static final String LOG_PAGE = "docs/user/LOGGING.md";
 
     private static final String OWN_INSTANCE = "starts an instance of its own; the group week plays a day of it";
     private static final String WRITES =
@@ -80,48 +82,44 @@ class CommandsIT {
     @TempDir
     private Path folder = Path.of(".");
 
-    /** Each command has a limit of its own. All of them together can take a slow machine more than a scenario's usual ten minutes. */
-    @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void doWhatThePagesSay(Scenario scenario) throws IOException, InterruptedException {
-        LocalCluster instance = scenario.bench().cluster();
+    static List<String> pages() {
+        String chosen = System.getenv().getOrDefault("VALKEY_OPERATOR_IT_PAGES", "");
+        return Pages.all().stream()
+                .filter(Pattern.compile(chosen).asPredicate())
+                .filter(page -> !commands(page).isEmpty())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void doWhatThePagesSay(String page, Scenario scenario) throws IOException, InterruptedException {
         for (String shared : List.of("deploy", "examples")) {
             Files.createSymbolicLink(folder.resolve(shared), Pages.ROOT.resolve(shared));
         }
-        ValkeyClusterHandle myCluster = clusterOfTheLogPage(scenario);
-
+        Reader reader = new Reader(scenario.bench().cluster(), folder);
+        String image = GuestOperator.shipped(scenario, Deployment.class)
+                .getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers()
+                .getFirst()
+                .getImage();
         try {
-            Patience.untilNone(
-                    FORMED,
-                    "my-cluster to be Active",
-                    () -> scenario.check(myCluster).state());
-            String pod = myCluster.livePods().getFirst().getMetadata().getName();
-            Files.writeString(folder.resolve("log"), operatorLog(scenario));
-            String image = GuestOperator.shipped(scenario, Deployment.class)
-                    .getSpec()
-                    .getTemplate()
-                    .getSpec()
-                    .getContainers()
-                    .getFirst()
-                    .getImage();
+            createWhatThePageAssumes(page, scenario);
+            String pod = page.equals(LOG_PAGE) ? podOfTheLogPage(scenario) : POD_ON_THE_PAGE;
             List<String> failures = new ArrayList<>();
-            int run = 0;
-            for (Pages.Block block : blocks()) {
+            for (Pages.Block block : blocks(page)) {
                 Optional<String> file = block.file().filter(name -> !name.contains("/"));
                 if (file.isPresent()) {
                     Files.writeString(folder.resolve(file.get()), block.commands());
                 }
                 List<String> commands = Reader.commands(block).stream()
-                        .filter(command -> !NOT_HERE.containsKey(command)
-                                && !NEEDS_DOCKER.matcher(command).matches())
+                        .filter(CommandsIT::runsHere)
                         .map(command -> command.replace(POD_ON_THE_PAGE, pod).replace(IMAGE_ON_THE_PAGE, image))
                         .toList();
-                failures.addAll(new Reader(instance, folder).run(block, commands));
-                run += commands.size();
+                failures.addAll(reader.run(block, commands));
             }
-            assertThat(failures).isEmpty();
-            assertThat(run).as("commands that were run").isGreaterThan(100);
-
+            assertThat(failures).as(page).isEmpty();
         } finally {
             restore(scenario);
         }
@@ -151,31 +149,70 @@ class CommandsIT {
 
     @Test
     void onlyWhatThePagesShowIsExcused() {
-        assertThat(blocks().stream().flatMap(block -> Reader.commands(block).stream()))
-                .containsAll(NOT_HERE.keySet());
+        List<String> shown = Pages.all().stream()
+                .flatMap(page -> blocks(page).stream())
+                .flatMap(block -> Reader.commands(block).stream())
+                .toList();
+        assertThat(shown).containsAll(NOT_HERE.keySet());
+        assertThat(shown).filteredOn(CommandsIT::runsHere).hasSizeGreaterThan(100);
     }
 
-    /** The quickstart ends with the sample cluster that all other pages use. The README creates the cluster shop, and APPLICATION.md deletes it. */
-    private static List<Pages.Block> blocks() {
-        return Stream.concat(Stream.of("docs/user/START.md", "README.md"), Pages.all().stream())
-                .distinct()
-                .filter(page ->
-                        !DataPagesIT.PAGES.contains(page) && !page.equals(MigrateIT.PAGE) && !Guide.isGuide(page))
-                .flatMap(page -> Pages.blocks(page).stream())
+    /** Returns the blocks that no other test follows. */
+    private static List<Pages.Block> blocks(String page) {
+        if (Guide.isGuide(page) || page.equals(MigrateIT.PAGE) || page.equals(DataPagesIT.TLS_SWITCH)) {
+            return List.of();
+        }
+        List<Pages.Block> keptVolume = Pages.section(KeptVolumePage.PAGE, KeptVolumePage.HEADING);
+        return Pages.blocks(page).stream()
+                .filter(block -> !keptVolume.contains(block))
                 .toList();
     }
 
-    /** What docs/user/LOGGING.md speaks of. */
-    private static ValkeyClusterHandle clusterOfTheLogPage(Scenario scenario) {
-        scenario.bench()
-                .client()
-                .resource(new NamespaceBuilder()
-                        .withNewMetadata()
-                        .withName("my-app")
-                        .endMetadata()
-                        .build())
-                .serverSideApply();
-        return scenario.handle("my-app", "my-cluster").create(Manifests.cluster(scenario.plainConfig(), 1, 0));
+    private static List<String> commands(String page) {
+        return blocks(page).stream()
+                .flatMap(block -> Reader.commands(block).stream())
+                .filter(CommandsIT::runsHere)
+                .toList();
+    }
+
+    private static boolean runsHere(String command) {
+        return !NOT_HERE.containsKey(command) && !NEEDS_DOCKER.matcher(command).matches();
+    }
+
+    /** A guide may assume the catalog and the quickstart's cluster. A page for developers may assume the cluster of {@code ./dev up}. */
+    private void createWhatThePageAssumes(String page, Scenario scenario) throws IOException {
+        Kubectl kubectl = scenario.bench().kubectl();
+        String commands = String.join("\n", commands(page));
+        Pages.Block shop = Pages.oneObject();
+        boolean hasManifest =
+                blocks(page).stream().anyMatch(block -> block.file().equals(shop.file()));
+        if (hasManifest && commands.contains(CATALOG)) {
+            // The quickstart and the README begin from nothing.
+            return;
+        }
+        kubectl.run("apply", "-f", Pages.ROOT.resolve(CATALOG).toString());
+        Path manifest = Files.writeString(folder.resolve(shop.file().orElseThrow()), shop.commands());
+        if (!hasManifest && commands.contains("shop-valkey")) {
+            create(manifest, "shop-valkey", scenario);
+        }
+        if (!page.startsWith("docs/user/") && commands.contains("sample")) {
+            create(Pages.ROOT.resolve(SAMPLE), "sample", scenario);
+        }
+    }
+
+    private static void create(Path manifest, String cluster, Scenario scenario) {
+        scenario.bench().kubectl().run("apply", "-n", "default", "-f", manifest.toString());
+        scenario.handle("default", cluster).awaitState("Active", FORMED);
+    }
+
+    /** Creates the cluster that the page about logs speaks of, saves the operator's log, and returns a pod of that cluster. */
+    private String podOfTheLogPage(Scenario scenario) throws IOException {
+        scenario.bench().kubectl().run("create", "namespace", "my-app");
+        ValkeyClusterHandle cluster =
+                scenario.handle("my-app", "my-cluster").create(Manifests.cluster(scenario.plainConfig(), 1, 0));
+        cluster.awaitState("Active", FORMED);
+        Files.writeString(folder.resolve("log"), operatorLog(scenario));
+        return cluster.livePods().getFirst().getMetadata().getName();
     }
 
     /** A log with at least one line for every filter on the page. */
@@ -189,32 +226,22 @@ class CommandsIT {
         return lines.stream().map(OperatorLog.Line::text).collect(Collectors.joining("\n")) + "\n" + warning + "\n";
     }
 
-    private static Path sample() {
-        return Pages.ROOT.resolve("deploy/samples/cluster-3x1.yaml");
-    }
-
-    /** The pages' commands change the operator's environment and leave a sample behind. */
+    /** No page may depend on what another has left behind. */
     private static void restore(Scenario scenario) {
-        scenario.bench().kubectl().run("delete", "--ignore-not-found", "-f", sample().toString());
-        scenario.bench()
-                .kubectl()
-                .run(
-                        "delete",
-                        "--ignore-not-found",
-                        "-n",
-                        "default",
-                        "valkeycluster/secure",
-                        "valkeycluster/legacy",
-                        "valkeycluster/shop",
-                        "pod/visitor",
-                        "job/secure-benchmark",
-                        "secret/secure-tls",
-                        "secret/shop-password");
-        scenario.bench().kubectl().run("uncordon", "node3");
-        scenario.bench().client().namespaces().withName("my-app").delete();
-        scenario.bench()
-                .kubectl()
-                .run("apply", "-f", Pages.ROOT.resolve("deploy/operator.yaml").toString());
-        scenario.bench().operator().awaitRunning(1);
+        Kubectl kubectl = scenario.bench().kubectl();
+        kubectl.run("delete", "valkeyclusters,valkeybackups,jobs", "--all", "-n", "default");
+        kubectl.run("delete", "pods", "--all", "-n", "default", "--grace-period=1");
+        kubectl.run("delete", "pvc,secrets,networkpolicies", "--all", "-n", "default");
+        for (String file : List.of(SAMPLE, CATALOG)) {
+            kubectl.run(
+                    "delete",
+                    "--ignore-not-found",
+                    "-f",
+                    Pages.ROOT.resolve(file).toString());
+        }
+        kubectl.run("delete", "--ignore-not-found", "--wait=false", "namespace", "my-app");
+        kubectl.run("uncordon", "node1", "node2", "node3");
+        kubectl.run("apply", "-f", Pages.ROOT.resolve("deploy/operator.yaml").toString());
+        scenario.bench().operator().scale(1);
     }
 }

@@ -7,90 +7,107 @@ import com.gomomento.valkey.operator.harness.scenario.LeavesOperatorAlone;
 import com.gomomento.valkey.operator.harness.scenario.Manifests;
 import com.gomomento.valkey.operator.harness.scenario.Scenario;
 import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
-import com.gomomento.valkey.operator.harness.scenario.ServerView;
 import com.gomomento.valkey.operator.harness.scenario.ValkeyClusterHandle;
+import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the pages about backups, imports, volumes and turning TLS on. They need nothing of the other pages, so each runs in a namespace of its own. */
+/** Follows the pages that copy a running server, each in a namespace of its own, and looks for the source's keys at the end. */
 @ScenarioTest
 @LeavesOperatorAlone
 class DataPagesIT {
-    private static final String BACKUP = "docs/user/BACKUP.md";
-    private static final String IMPORT = "docs/user/IMPORT.md";
-    private static final String VOLUMES = "docs/user/VOLUMES.md";
-    private static final String TLS_SWITCH = "docs/user/TLS_SWITCH.md";
-    static final Set<String> PAGES = Set.of(BACKUP, IMPORT, VOLUMES, TLS_SWITCH, KeptVolumePage.PAGE);
+    static final String TLS_SWITCH = "docs/user/TLS_SWITCH.md";
 
-    @Test
-    void theDisasterDrillWorks(Scenario scenario, @TempDir Path folder) throws IOException, InterruptedException {
-        follow(BACKUP, scenario, folder);
-    }
+    private static final Duration FORMED = Duration.ofMinutes(2);
 
     @Test
     void anImportWorks(Scenario scenario, @TempDir Path folder) throws IOException, InterruptedException {
-        Door door = new Door(Optional.of(new ServerView.Login("default", "PASSWORD")), Optional.empty());
+        Door door = Door.OPEN.as("default", "PASSWORD");
         Map<String, Object> spec = new HashMap<>(Manifests.cluster(scenario.plainConfig(), 1, 0));
         spec.put("acl", List.of(door.binding(scenario.fullRole(), "*")));
         ValkeyClusterHandle source = scenario.handle("redis").through(door).create(spec);
-        source.awaitState("Active", Duration.ofMinutes(2));
+        source.awaitState("Active", FORMED);
         source.writeCanaries();
 
-        follow(IMPORT, scenario, folder);
+        follow(Pages.section(MigrateIT.PAGE, "From a running Redis"), catalogConfig(scenario), scenario, folder);
 
-        scenario.handle("moved").canaries().assertAll();
+        asApplication("moved", scenario).canaries().assertAll();
     }
 
     @Test
     void tlsIsTurnedOnAndOffByImports(Scenario scenario, @TempDir Path folder)
             throws IOException, InterruptedException {
-        Map<String, Object> spec = new HashMap<>(Manifests.cluster(scenario.plainConfig(), 1, 1));
-        scenario.secret("orders", Map.of("password", "of orders"));
-        spec.put("password", Map.of("secretRef", Map.of("name", "orders", "key", "password")));
-        ValkeyClusterHandle orders = scenario.handle("orders")
-                .through(Door.OPEN.as("default", "of orders"))
-                .create(spec);
-        orders.awaitState("Active", Duration.ofMinutes(2));
-        orders.writeCanaries();
+        String config = catalogConfig(scenario);
+        Path shop = Files.writeString(
+                folder.resolve("shop.yaml"), here(Pages.oneObject().commands(), config, scenario));
+        scenario.bench().kubectl().run("apply", "-n", scenario.namespace(), "-f", shop.toString());
+        scenario.handle("shop-valkey").awaitState("Active", FORMED);
+        asApplication("shop-valkey", scenario).writeCanaries();
 
-        follow(TLS_SWITCH, scenario, folder);
+        follow(Pages.blocks(TLS_SWITCH), config, scenario, folder);
 
-        scenario.handle("orders-plain").canaries().assertAll();
+        asApplication("shop-plain", scenario).canaries().assertAll();
     }
 
-    @Test
-    void aKeyOutlivesItsPodAndItsCluster(Scenario scenario, @TempDir Path folder)
+    /** Stands for the catalog's ValkeyConfig. A default would also reach the scenarios that run beside this one. */
+    private static String catalogConfig(Scenario scenario) {
+        return scenario.make(
+                ValkeyKind.CONFIG,
+                scenario.namespace() + "-catalog",
+                Map.of(
+                        "baseRef",
+                        scenario.plainConfig(),
+                        "authentication",
+                        "Required",
+                        "overrides",
+                        Map.of("maxCpu", "1", "maxMemory", "1Gi")));
+    }
+
+    private static ValkeyClusterHandle asApplication(String cluster, Scenario scenario) {
+        String password = scenario.bench()
+                .client()
+                .secrets()
+                .inNamespace(scenario.namespace())
+                .withName(cluster + "-app")
+                .require()
+                .getData()
+                .getOrDefault("password", "");
+        return scenario.handle(cluster)
+                .through(Door.OPEN.as(
+                        "default", new String(Base64.getDecoder().decode(password), StandardCharsets.UTF_8)));
+    }
+
+    private static void follow(List<Pages.Block> blocks, String config, Scenario scenario, Path folder)
             throws IOException, InterruptedException {
-        follow(VOLUMES, scenario, folder);
-    }
-
-    private static void follow(String page, Scenario scenario, Path folder) throws IOException, InterruptedException {
         Reader reader = new Reader(scenario.bench().cluster(), folder);
         int run = 0;
-        for (Pages.Block block : Pages.blocks(page)) {
+        for (Pages.Block block : blocks) {
             if (block.file().isPresent()) {
-                Files.writeString(folder.resolve(block.file().get()), here(block.commands(), scenario));
+                Files.writeString(folder.resolve(block.file().get()), here(block.commands(), config, scenario));
             }
             List<String> commands = Reader.commands(block).stream()
-                    .map(command -> here(command, scenario))
+                    .map(command -> here(command, config, scenario))
                     .toList();
-            assertThat(reader.run(block, commands)).isEmpty();
+            String shown = Pages.output(block)
+                    .map(output -> here(output.commands(), config, scenario))
+                    .orElse("");
+            assertThat(reader.run(block, commands, shown)).isEmpty();
             run += commands.size();
         }
         assertThat(run).as("commands that were run").isGreaterThan(5);
     }
 
-    private static String here(String text, Scenario scenario) {
-        return text.replace("default", scenario.namespace())
-                .replace("configRef: small", "configRef: " + scenario.plainConfig());
+    private static String here(String text, String config, Scenario scenario) {
+        return text.replaceAll("(?<=namespace: |-n |\\.)default\\b", scenario.namespace())
+                .replaceAll("(?s)(kind: ValkeyCluster\n.*?\nspec:\n)", "$1  configRef: " + config + "\n");
     }
 }

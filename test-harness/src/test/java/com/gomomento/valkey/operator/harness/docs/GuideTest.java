@@ -78,8 +78,9 @@ class GuideTest {
                 .replace("orders", cluster.path("name").asString());
 
         assertThat(manifest.all("NetworkPolicy"))
-                .allSatisfy(policy -> assertThat(policy.at("/metadata/namespace").asString())
-                        .isEqualTo(cluster.path("namespace").asString()))
+                .allSatisfy(
+                        policy -> assertThat(policy.at("/metadata/namespace").asString())
+                                .isEqualTo(cluster.path("namespace").asString()))
                 .extracting(policy -> policy.path("spec").toString())
                 .isEqualTo(Guide.Manifest.parse(sample).objects().stream()
                         .limit(3)

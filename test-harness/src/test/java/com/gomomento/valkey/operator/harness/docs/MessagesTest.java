@@ -142,8 +142,8 @@ class MessagesTest {
     /** The transcripts have whole messages, so their beginnings must not be mere parts. */
     @Test
     void theMessagesOfTheTranscriptsAreKnown() throws IOException {
-        List<Pattern> known = whole()
-                .flatMap(message -> Arrays.stream(message.words().split("; ")))
+        List<Pattern> known = whole().flatMap(
+                        message -> Arrays.stream(message.words().split("; ")))
                 .filter(words -> !words.replace("…", "").isBlank())
                 .map(words -> Pattern.compile(Arrays.stream(words.split("…", -1))
                         .map(Pattern::quote)

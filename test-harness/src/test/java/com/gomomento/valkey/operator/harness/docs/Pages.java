@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The pages that people read, and what is in them. */
@@ -67,6 +68,11 @@ final class Pages {
         return pages;
     }
 
+    /** Returns the quickstart's manifest, from which every guide begins. */
+    static Block oneObject() {
+        return blocks("docs/user/START.md", "yaml").getFirst();
+    }
+
     static List<String> lines(String page) {
         try {
             return Files.readAllLines(ROOT.resolve(page));
@@ -97,6 +103,28 @@ final class Pages {
             }
         }
         return blocks;
+    }
+
+    /** Returns the blocks under a heading, with those of its subsections. */
+    static List<Block> section(String page, String heading) {
+        List<String> lines = lines(page);
+        List<Block> blocks = blocks(page);
+        List<Integer> headings = IntStream.range(0, lines.size())
+                .filter(i -> lines.get(i).matches("##+ .*"))
+                .boxed()
+                .toList();
+        int first = headings.stream()
+                .filter(i -> lines.get(i).endsWith("# " + heading))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(page + " has no heading '" + heading + "'"));
+        int end = headings.stream()
+                .filter(i -> i > first
+                        && lines.get(i).indexOf(' ') <= lines.get(first).indexOf(' '))
+                .findFirst()
+                .orElse(lines.size());
+        return blocks.stream()
+                .filter(block -> block.line() > first && block.line() <= end)
+                .toList();
     }
 
     /** Returns the output that a page shows for a block of commands that is run: a block of text with no other between the two. */

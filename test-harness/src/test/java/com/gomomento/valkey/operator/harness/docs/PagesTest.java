@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.harness.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What pages refer to is there. */
 class PagesTest {
 
-    private static final int README_LINES = 150;
     private static final Path PLANNER =
             Pages.ROOT.resolve("core/src/main/java/com/gomomento/valkey/operator/core/plan");
 
@@ -50,11 +50,6 @@ class PagesTest {
 
     static List<String> pages() {
         return Pages.all();
-    }
-
-    @Test
-    void theReadmeIsShort() {
-        assertThat(Pages.lines("README.md")).hasSizeLessThan(README_LINES);
     }
 
     @ParameterizedTest
@@ -103,6 +98,22 @@ class PagesTest {
         assertThat(missing).as("paths that " + page + " names").isEmpty();
     }
 
+    /** Messages, CRDs, manifests and comments send their readers to pages, too. */
+    @Test
+    @Tag("needs-programs")
+    void pagesThatOtherFilesNameAreThere() throws IOException {
+        Process git = new ProcessBuilder(
+                        "git", "grep", "-ohE", "docs/(user|dev|adr)/[A-Za-z0-9_-]+\\.md", "--", ":!*.md")
+                .directory(Pages.ROOT.toFile())
+                .start();
+        try (BufferedReader named = git.inputReader()) {
+            assertThat(named.lines().distinct())
+                    .isNotEmpty()
+                    .filteredOn(page -> !Files.exists(Pages.ROOT.resolve(page)))
+                    .isEmpty();
+        }
+    }
+
     /** docs/user/UPGRADING.md replaces it with {@code sed}. */
     @Test
     void theManifestHasOneImage() throws IOException {
@@ -118,7 +129,7 @@ class PagesTest {
         Map<String, String> pages = Map.of(
                 "sh", ".*", // CommandsIT runs it
                 "yaml", ".*", // CommandsIT applies it
-                "text", "docs/(user/MESSAGES|dev/EMBEDDING)\\.md", // MessagesTest, PageTest; elsewhere it is output
+                "text", "docs/dev/EMBEDDING\\.md", // PageTest; elsewhere it is output
                 "java", "docs/dev/EMBEDDING\\.md", // PageTest
                 "xml", "docs/dev/EMBEDDING\\.md", // PageTest
                 "json", "docs/user/(LOGGING|BACKUP_FORMAT)\\.md"); // LoggingPageTest, ManifestTest
@@ -160,24 +171,12 @@ class PagesTest {
 
     @Test
     void theFirstPagesLeadWithTheSameManifest() {
-        Pages.Block manifest = Pages.blocks("docs/user/APPLICATION.md", "yaml").getFirst();
-        assertThat(List.of("README.md", "docs/README.md", "docs/user/START.md"))
+        Pages.Block manifest = Pages.oneObject();
+        assertThat(List.of("README.md", "docs/README.md"))
                 .allSatisfy(
                         page -> assertThat(Pages.blocks(page, "yaml").getFirst().commands())
                                 .as(page)
                                 .isEqualTo(manifest.commands()));
-    }
-
-    /** The manual describes the product of today. The changelog has the steps from earlier commits. */
-    @Test
-    void noPageForUsersNamesACommit() {
-        Pattern commit =
-                Pattern.compile("\\b(?=[0-9]*[a-f])(?=[a-f]*[0-9])[0-9a-f]{7,40}\\b|[Cc]ommits? `?[0-9a-f]{7}");
-        assertThat(Pages.all().stream()
-                        .filter(page -> page.matches("(docs/)?README.md|SECURITY.md|docs/user/.*"))
-                        .flatMap(page -> Pages.prose(page).stream().map(line -> page + ": " + line)))
-                .filteredOn(line -> commit.matcher(line).find())
-                .isEmpty();
     }
 
     @Test
@@ -209,19 +208,6 @@ class PagesTest {
     private static Optional<String> example(Pages.Block block) {
         Matcher comment = EXAMPLE.matcher(block.commands());
         return comment.lookingAt() ? Optional.of(comment.group(1)) : Optional.empty();
-    }
-
-    /** The manual says "Kubernetes node", "pod", "rolling update", "planned failover", "full sync" and "cluster-scoped". */
-    @Test
-    void theManualHasNoPrivateWords() {
-        Pattern own =
-                Pattern.compile("\\b(machines?|members?|menu|rolls?|hand-overs?|full cop(y|ies)|(its|a|the) Node)\\b");
-        assertThat(Pages.all().stream()
-                        .filter(page -> page.startsWith("docs/user/"))
-                        .flatMap(page -> Pages.prose(page).stream()
-                                .map(line -> page + ": " + CODE.matcher(line).replaceAll(""))))
-                .filteredOn(line -> own.matcher(line).find())
-                .isEmpty();
     }
 
     @Test

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CommandsIT {
 
     private static final Duration FORMED = Duration.ofMinutes(2);
+    private static final List<String> SHARED = List.of("deploy", "examples");
     private static final String CATALOG = "deploy/catalog.yaml";
     private static final String SAMPLE = "deploy/samples/cluster-3x1.yaml";
     private static final String LOG_PAGE = "docs/user/LOGGING.md";
@@ -93,7 +94,7 @@ class CommandsIT {
     @ParameterizedTest
     @MethodSource("pages")
     void doWhatThePagesSay(String page, Scenario scenario) throws IOException, InterruptedException {
-        for (String shared : List.of("deploy", "examples")) {
+        for (String shared : SHARED) {
             Files.createSymbolicLink(folder.resolve(shared), Pages.ROOT.resolve(shared));
         }
         Reader reader = new Reader(scenario.bench().cluster(), folder);
@@ -121,6 +122,9 @@ class CommandsIT {
             }
             assertThat(failures).as(page).isEmpty();
         } finally {
+            for (String shared : SHARED) {
+                Files.delete(folder.resolve(shared));
+            }
             restore(scenario);
         }
     }

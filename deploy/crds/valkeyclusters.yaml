@@ -31,6 +31,7 @@ spec:
         - {name: Ready, type: string, jsonPath: .status.ready}
         - {name: Version, type: string, jsonPath: .status.version}
         - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
+        - {name: Desired Shards, type: integer, jsonPath: .status.autoscaling.desiredShards}
         - {name: Config, type: string, jsonPath: .spec.configRef, priority: 1}
         - {name: Message, type: string, jsonPath: .status.message, priority: 1}
       schema:
@@ -874,7 +875,7 @@ spec:
                   type: object
                   description: >-
                     Lets the operator choose the number of shards by the pods' utilization. Then spec.shards is only the
-                    first size, and status.autoscaling has the present one.
+                    first size, and status.autoscaling has the present one. Give it either targets, or thresholds in scaleOut and scaleIn.
                   required: [minShards, maxShards]
                   x-kubernetes-validations:
                     - rule: self.minShards <= self.maxShards
@@ -882,8 +883,43 @@ spec:
                         'minShards is %d and maxShards is %d, but minShards must not be greater than maxShards'.format(
                         [self.minShards, self.maxShards])
                       message: minShards must not be greater than maxShards
-                    - rule: has(self.targetMemoryPercent) || has(self.targetCpuPercent)
-                      message: targetMemoryPercent and targetCpuPercent are missing; set at least one of them
+                    - rule: >-
+                        has(self.targetMemoryPercent) || has(self.targetCpuPercent)
+                        || has(self.scaleOut) && (has(self.scaleOut.cpuPercent) || has(self.scaleOut.memoryPercent) || has(self.scaleOut.bandwidthMbps))
+                      message: >-
+                        nothing would add a shard; set targetCpuPercent or targetMemoryPercent, or else cpuPercent, memoryPercent or bandwidthMbps
+                        in scaleOut
+                    - rule: >-
+                        !(has(self.targetMemoryPercent) || has(self.targetCpuPercent)
+                        || has(self.scaleOut) && (has(self.scaleOut.stabilizationSeconds) || has(self.scaleOut.cooldownSeconds))
+                        || has(self.scaleIn) && (has(self.scaleIn.stabilizationSeconds) || has(self.scaleIn.cooldownSeconds)))
+                        || !(has(self.scaleInWindowSeconds) || has(self.scaleOutCooldownSeconds) || has(self.scaleInCooldownSeconds)
+                        || has(self.scaleOut) && (has(self.scaleOut.cpuPercent) || has(self.scaleOut.memoryPercent) || has(self.scaleOut.bandwidthMbps))
+                        || has(self.scaleIn) && (has(self.scaleIn.cpuPercent) || has(self.scaleIn.memoryPercent) || has(self.scaleIn.bandwidthMbps)))
+                      message: >-
+                        targets and thresholds are mixed; use either targetCpuPercent, targetMemoryPercent, stabilizationSeconds and cooldownSeconds,
+                        or cpuPercent, memoryPercent, bandwidthMbps, scaleInWindowSeconds, scaleOutCooldownSeconds and scaleInCooldownSeconds
+                    - rule: >-
+                        !has(self.scaleIn) || !has(self.scaleIn.cpuPercent) || !has(self.scaleOut) || !has(self.scaleOut.cpuPercent)
+                        || self.scaleIn.cpuPercent < self.scaleOut.cpuPercent
+                      messageExpression: >-
+                        'scaleIn.cpuPercent is %d, but it must be below scaleOut.cpuPercent, which is %d'.format(
+                        [self.scaleIn.cpuPercent, self.scaleOut.cpuPercent])
+                      message: scaleIn.cpuPercent must be below scaleOut.cpuPercent
+                    - rule: >-
+                        !has(self.scaleIn) || !has(self.scaleIn.memoryPercent) || !has(self.scaleOut) || !has(self.scaleOut.memoryPercent)
+                        || self.scaleIn.memoryPercent < self.scaleOut.memoryPercent
+                      messageExpression: >-
+                        'scaleIn.memoryPercent is %d, but it must be below scaleOut.memoryPercent, which is %d'.format(
+                        [self.scaleIn.memoryPercent, self.scaleOut.memoryPercent])
+                      message: scaleIn.memoryPercent must be below scaleOut.memoryPercent
+                    - rule: >-
+                        !has(self.scaleIn) || !has(self.scaleIn.bandwidthMbps) || !has(self.scaleOut) || !has(self.scaleOut.bandwidthMbps)
+                        || self.scaleIn.bandwidthMbps < self.scaleOut.bandwidthMbps
+                      messageExpression: >-
+                        'scaleIn.bandwidthMbps is %d, but it must be below scaleOut.bandwidthMbps, which is %d'.format(
+                        [self.scaleIn.bandwidthMbps, self.scaleOut.bandwidthMbps])
+                      message: scaleIn.bandwidthMbps must be below scaleOut.bandwidthMbps
                   properties:
                     minShards:
                       type: integer
@@ -913,28 +949,93 @@ spec:
                         Target for the CPU use, in percent of the CPU that a pod gets. From 1 to 100. Example: 60
                       minimum: 1
                       maximum: 100
+                    scaleOutCooldownSeconds:
+                      type: integer
+                      format: int32
+                      description: >-
+                        With thresholds, how many seconds after the last change a shard may be added; 0 to 86400, 180 if it is not set. Example: 300
+                      minimum: 0
+                      maximum: 86400
+                    scaleInCooldownSeconds:
+                      type: integer
+                      format: int32
+                      description: >-
+                        With thresholds, how many seconds after the last change a shard may be removed; 0 to 86400, 900 if it is not set. Example: 1800
+                      minimum: 0
+                      maximum: 86400
+                    scaleInWindowSeconds:
+                      type: integer
+                      format: int32
+                      description: >-
+                        For how many seconds every pod must stay below the thresholds of scaleIn; 0 to 86400, 300 if it is not set. Example: 600
+                      minimum: 0
+                      maximum: 86400
                     scaleOut:
                       type: object
-                      description: When to add shards.
+                      description: When to add shards. With thresholds, one shard is added when any primary reaches any of them.
                       properties:
+                        cpuPercent:
+                          type: integer
+                          format: int32
+                          description: >-
+                            A threshold: this percentage of its CPU limit. From 1 to 100. Example: 80
+                          minimum: 1
+                          maximum: 100
+                        memoryPercent:
+                          type: integer
+                          format: int32
+                          description: >-
+                            A threshold: this percentage of maxmemory. From 1 to 100. Example: 80
+                          minimum: 1
+                          maximum: 100
+                        bandwidthMbps:
+                          type: integer
+                          format: int32
+                          description: >-
+                            A threshold: this traffic with clients, in plus out, in Mbit/s. From 1 to 1000000. Example: 800
+                          minimum: 1
+                          maximum: 1000000
                         stabilizationSeconds:
                           type: integer
                           format: int32
                           description: >-
-                            How many seconds the need must last before a change; 0 to 86400, 60 if it is not set. Example: 300
+                            With targets, how many seconds the need must last before a change; 0 to 86400, 60 if it is not set. Example: 300
                           minimum: 0
                           maximum: 86400
                         cooldownSeconds:
                           type: integer
                           format: int32
                           description: >-
-                            How many seconds to wait after the last change; 0 to 86400, 120 if it is not set. Example: 600
+                            With targets, how many seconds to wait after the last change; 0 to 86400, 120 if it is not set. Example: 600
                           minimum: 0
                           maximum: 86400
                     scaleIn:
                       type: object
-                      description: When to remove shards.
+                      description: >-
+                        When to remove shards. With thresholds, one shard is removed when every pod stays below all of them, and none is
+                        removed if there are none.
                       properties:
+                        cpuPercent:
+                          type: integer
+                          format: int32
+                          description: >-
+                            A threshold: this percentage of its CPU limit. From 1 to 100. Example: 30
+                          minimum: 1
+                          maximum: 100
+                        memoryPercent:
+                          type: integer
+                          format: int32
+                          description: >-
+                            A threshold: this percentage of maxmemory. From 1 to 100. Example: 30
+                          minimum: 1
+                          maximum: 100
+                        bandwidthMbps:
+                          type: integer
+                          format: int32
+                          description: >-
+                            A threshold: this traffic with clients, in plus out, in Mbit/s. From 1 to 1000000. Example: 200
+                          minimum: 1
+                          maximum: 1000000
                         disabled:
                           type: boolean
                           description: >-
@@ -944,14 +1045,14 @@ spec:
                           type: integer
                           format: int32
                           description: >-
-                            How many seconds the need must last before a change; 0 to 86400, 900 if it is not set. Example: 300
+                            With targets, how many seconds the need must last before a change; 0 to 86400, 900 if it is not set. Example: 300
                           minimum: 0
                           maximum: 86400
                         cooldownSeconds:
                           type: integer
                           format: int32
                           description: >-
-                            How many seconds to wait after the last change; 0 to 86400, 900 if it is not set. Example: 600
+                            With targets, how many seconds to wait after the last change; 0 to 86400, 900 if it is not set. Example: 600
                           minimum: 0
                           maximum: 86400
                 storage:
@@ -1688,10 +1789,14 @@ spec:
                   type: object
                   description: The size that the operator has chosen. While spec.autoscaling is set, it counts in place of spec.shards.
                   properties:
-                    shards:
+                    desiredShards:
                       type: integer
                       format: int32
                       description: Number of shards.
+                    shards:
+                      type: integer
+                      format: int32
+                      description: The same number as desiredShards.
                     lastScaleTime:
                       type: string
                       format: date-time

@@ -4,7 +4,6 @@ import com.gomomento.valkey.operator.core.load.Decision.Cause;
 import com.gomomento.valkey.operator.core.load.Decision.Hold;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Chooses the number of shards of one cluster by target tracking. It remembers only the load of the last minutes, so a new autoscaler waits longer
+ * Chooses the number of shards of one cluster by its {@link Policy}. It remembers only the load of the last minutes, so a new autoscaler waits longer
  * than an old one, and never acts sooner. The effect of its earlier changes is in {@link Findings}, which the caller stores. Not shared between
  * threads.
  */
@@ -80,16 +79,12 @@ public final class Autoscaler {
         if (unsettled.isEmpty()) {
             history.add(loads);
         }
-        Optional<Metric> cpu =
-                spec.targetCpuPercent().map(target -> Metric.of("CPU", target, loads, ShardLoad::cpuPercent, history));
-        Optional<Metric> memory = spec.targetMemoryPercent()
-                .map(target -> Metric.of("memory", target, loads, ShardLoad::memoryPercent, history));
         boolean justGrown = unsettled.isEmpty() && growingTo == loads.size();
         growingTo = unsettled.isEmpty() ? 0 : growingTo;
         Findings findings = unsettled.isEmpty() ? review(spec, stored.findings(), justGrown) : stored.findings();
-        List<Demand> demands = new ArrayList<>();
-        cpu.ifPresent(metric -> demands.add(Demand.of(metric, CpuEffect.objection(findings))));
-        memory.ifPresent(metric -> demands.add(Demand.of(metric, CacheEffect.objection(findings, loads, history))));
+        List<Demand> demands = Metric.of(spec.policy(), loads, history).stream()
+                .map(metric -> Demand.of(metric, loads.size(), objection(metric, findings, loads)))
+                .toList();
         Optional<Metric> highest = demands.stream()
                 .max(Comparator.comparingInt(Demand::shards))
                 .filter(demand -> demand.shards() != loads.size())
@@ -112,18 +107,36 @@ public final class Autoscaler {
             return new Outcome(change, Findings.NONE);
         }
         growingTo = change.shards();
-        boolean forCpu = highest.equals(cpu);
+        boolean forCpu = highest.get().measure() == Measure.CPU;
         Findings begun =
                 forCpu ? findings.withBefore(findings.before().or(() -> Optional.of(history.lately()))) : findings;
-        return new Outcome(change, memory.isPresent() ? CacheEffect.begin(begun, loads, !forCpu) : begun);
+        return new Outcome(
+                change,
+                spec.policy().scaleOut().containsKey(Measure.MEMORY)
+                        ? CacheEffect.begin(begun, loads, highest.get().measure() == Measure.MEMORY)
+                        : begun);
+    }
+
+    /** Says why a metric may add no shard, as a clause. */
+    private Optional<String> objection(Metric metric, Findings findings, List<ShardLoad> loads) {
+        return switch (metric.measure()) {
+            case CPU -> CpuEffect.objection(findings);
+            case MEMORY ->
+                CacheEffect.objection(
+                        findings,
+                        loads,
+                        history,
+                        metric instanceof TargetMetric ? "targetMemoryPercent" : "scaleOut.memoryPercent");
+            case BANDWIDTH -> Optional.empty();
+        };
     }
 
     /** Judges the last steps once a few rounds are in, or sooner if a short stabilization window would allow the next step. */
     private Findings review(Autoscaling spec, Findings findings, boolean justGrown) {
-        if (spec.targetCpuPercent().isEmpty()) {
+        Integer target = spec.policy().scaleOut().get(Measure.CPU);
+        if (target == null) {
             return findings.withBefore(Optional.empty());
         }
-        int target = spec.targetCpuPercent().get();
         if (justGrown) {
             Findings first = CpuEffect.judge(findings, history.lately(), target);
             if (first.before().isEmpty() && history.lately().cpuPercent() > target) {
@@ -168,7 +181,7 @@ public final class Autoscaler {
         boolean out = metric.shards() > shards;
         int forData = Math.min(
                 shards,
-                Metric.of("memory", 100, loads, ShardLoad::memoryPercent).shards());
+                TargetMetric.of(Measure.MEMORY, 100, loads, ShardLoad::memoryPercent).shards());
         int possible = spec.bounded(Math.max(metric.shards(), forData));
         Optional<Hold> obstacle =
                 unsettled.map(clause -> new Hold(Cause.UNSETTLED, clause)).or(() -> limit(spec, out, shards, possible));
@@ -227,8 +240,7 @@ public final class Autoscaler {
 
     /** The size that one metric asks for. With an objection to more shards, it asks for the present size. */
     private record Demand(Metric metric, int shards, Optional<String> objection) {
-        static Demand of(Metric metric, Optional<String> objection) {
-            int present = metric.percents().size();
+        static Demand of(Metric metric, int present, Optional<String> objection) {
             return metric.shards() > present && objection.isPresent()
                     ? new Demand(metric, present, objection)
                     : new Demand(metric, metric.shards(), Optional.empty());

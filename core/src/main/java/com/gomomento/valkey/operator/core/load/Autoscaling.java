@@ -3,15 +3,13 @@ package com.gomomento.valkey.operator.core.load;
 import com.gomomento.valkey.operator.core.model.Check;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * {@code spec.autoscaling}, with its defaults filled in.
  *
  * @param minShards 1 or more
  * @param maxShards {@code minShards} or more
- * @param targetCpuPercent 1 to 100, of the CPU of a pod; empty if CPU does not count
- * @param targetMemoryPercent 1 to 100, of {@code maxmemory}; empty if memory adds no shards
+ * @param policy which size the load asks for
  * @param scaleOut when shards are added
  * @param scaleIn when shards are removed
  * @param scaleInDisabled true if load never removes a shard
@@ -19,8 +17,7 @@ import java.util.stream.Stream;
 public record Autoscaling(
         int minShards,
         int maxShards,
-        Optional<Integer> targetCpuPercent,
-        Optional<Integer> targetMemoryPercent,
+        Policy policy,
         Timing scaleOut,
         Timing scaleIn,
         boolean scaleInDisabled) {
@@ -31,10 +28,6 @@ public record Autoscaling(
     public Autoscaling {
         Check.atLeast("spec.autoscaling.minShards", 1, minShards);
         Check.atLeast("spec.autoscaling.maxShards", minShards, maxShards);
-        Stream.concat(targetCpuPercent.stream(), targetMemoryPercent.stream())
-                .forEach(target -> Check.that(
-                        target >= 1 && target <= 100,
-                        "a target of spec.autoscaling is " + target + ", allowed is 1 to 100"));
     }
 
     /** Returns the most shards with which a cluster stays within 500 members. */
@@ -60,10 +53,16 @@ public record Autoscaling(
      */
     public record Timing(Duration stabilization, Duration cooldown) {
 
-        /** The default for adding shards. */
+        /** The default for adding shards by {@link Policy.Targets}. */
         public static final Timing OUT = new Timing(Duration.ofMinutes(1), Duration.ofMinutes(2));
 
-        /** The default for removing shards. It is slow, because a spare shard costs less than moving data twice. */
+        /** The default for removing shards by {@link Policy.Targets}. It is slow, because a spare shard costs less than moving data twice. */
         public static final Timing IN = new Timing(Duration.ofMinutes(15), Duration.ofMinutes(15));
+
+        /** The default for adding a shard by {@link Policy.Thresholds}, for which the newest sample is enough. */
+        public static final Timing THRESHOLD_OUT = new Timing(Duration.ZERO, Duration.ofMinutes(3));
+
+        /** The default for removing a shard by {@link Policy.Thresholds}. */
+        public static final Timing THRESHOLD_IN = new Timing(Duration.ofMinutes(5), Duration.ofMinutes(15));
     }
 }

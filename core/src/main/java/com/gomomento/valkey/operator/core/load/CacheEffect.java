@@ -25,15 +25,15 @@ final class CacheEffect {
         return findings.withFullCacheShards(forMemory ? Optional.empty() : findings.fullCacheShards());
     }
 
-    /** Says why memory adds no shard, as a clause. Empty if it may. */
-    static Optional<String> objection(Findings findings, List<ShardLoad> loads, LoadHistory history) {
+    /** Says why memory adds no shard, as a clause. Empty if it may. {@code field} is the one that asks for the shard. */
+    static Optional<String> objection(Findings findings, List<ShardLoad> loads, LoadHistory history, String field) {
         return findings.fullCacheShards()
                 .filter(shards ->
                         shards < loads.size() && LoadHistory.work(loads).evicts() && mayFillUp(loads, history))
                 .map(shards -> "this cache was full before it grew from " + shards + " to " + loads.size()
                         + " shards, and fills up again;"
                         + " no shard is added while it does, because it makes room by evicting keys;"
-                        + " remove targetMemoryPercent, and choose its size with minShards");
+                        + " remove " + field + ", and choose its size with minShards");
     }
 
     private static boolean mayFillUp(List<ShardLoad> loads, LoadHistory history) {

@@ -70,7 +70,7 @@ final class CpuEffect {
             Reading before = findings.before().orElseThrow();
             String cause = after.publishesPerSecond() > after.commandsPerSecond() / COMMANDS_PER_PUBLISH + 1
                     ? "every server handles each PUBLISH, so use SPUBLISH or raise resources.cpu"
-                    : "commands on keys do not cause this load, so raise resources.cpu or the target";
+                    : "commands on keys do not cause this load, so raise resources.cpu, or the target or threshold";
             return "going from " + before.shards() + " to " + after.shards() + " shards brought nothing (CPU went from "
                     + Math.round(before.cpuPercent()) + " % to " + Math.round(after.cpuPercent())
                     + " %); no shard is added until the load changes; " + cause;
@@ -83,7 +83,7 @@ final class CpuEffect {
         boolean gone = publishes < PUBLISHES_GONE || cpu < CPU_GONE;
         boolean newLoad = cpu > MORE_CPU * Math.max(1, publishes);
         // The CPU of a saturated server can't rise, so only its commands show new load.
-        boolean newCommands = now.cpuPercent() >= Metric.FULL && growth(held, now) >= MORE_COMMANDS;
+        boolean newCommands = now.cpuPercent() >= TargetMetric.FULL && growth(held, now) >= MORE_COMMANDS;
         return gone || newLoad || newCommands;
     }
 

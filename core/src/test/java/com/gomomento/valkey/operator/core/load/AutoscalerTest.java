@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -23,14 +24,14 @@ class AutoscalerTest {
     private Optional<Instant> lastScale = Optional.empty();
 
     private static Autoscaling spec(Autoscaling.Timing timing, boolean disabled) {
-        return new Autoscaling(2, 6, Optional.of(60), Optional.empty(), timing, timing, disabled);
+        return new Autoscaling(2, 6, Policy.Targets.of(Map.of(Measure.CPU, 60)), timing, timing, disabled);
     }
 
     private String round(String cpus, double memory) {
         List<ShardLoad> loads = new ArrayList<>();
         Stream.of(cpus.split(" "))
                 .forEach(cpu -> loads.add(
-                        new ShardLoad(new ShardId(loads.size()), Double.parseDouble(cpu), memory, Work.NONE)));
+                        Loads.shard(loads.size(), Double.parseDouble(cpu), memory, Work.NONE)));
         now = now.plusSeconds(30);
         return switch (autoscaler.decide(spec, loads, lastScale, Optional.empty(), now)) {
             case Decision.Change change -> "to " + change.shards();
@@ -61,7 +62,7 @@ class AutoscalerTest {
 
     @Test
     void aHighTargetIsNotHiddenByTheTolerance() {
-        spec = new Autoscaling(1, 6, Optional.of(60), Optional.of(95), AT_ONCE, AT_ONCE, false);
+        spec = new Autoscaling(1, 6, Policy.Targets.of(Map.of(Measure.CPU, 60, Measure.MEMORY, 95)), AT_ONCE, AT_ONCE, false);
         assertThat(round("0 0", 99)).isEqualTo("to 3");
     }
 

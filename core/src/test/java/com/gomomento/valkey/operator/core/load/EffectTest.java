@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.observe.Work;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ class EffectTest {
     private boolean evicts;
 
     private static Autoscaling spec(Autoscaling.Timing out) {
-        return new Autoscaling(3, 60, Optional.of(60), Optional.of(60), out, Autoscaling.Timing.IN, false);
+        return new Autoscaling(3, 60, Policy.Targets.of(Map.of(Measure.CPU, 60, Measure.MEMORY, 60)), out, Autoscaling.Timing.IN, false);
     }
 
     private int after(int rounds) {
@@ -47,7 +48,7 @@ class EffectTest {
                     .withPublishes(served * publish * 500)
                     .withEviction(evicts);
             List<ShardLoad> loads = IntStream.range(0, shards)
-                    .mapToObj(shard -> new ShardLoad(new ShardId(shard), Math.min(100, cpu), data / shards, work))
+                    .mapToObj(shard -> Loads.shard(shard, Math.min(100, cpu), data / shards, work))
                     .toList();
             now = now.plusSeconds(30);
             Autoscaler.Outcome outcome = autoscaler.round(spec, loads, stored, Optional.empty(), now);

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
@@ -25,7 +26,17 @@ final class Weeks {
     private static final int COMMANDS = 500;
 
     private static final Autoscaling SPEC = new Autoscaling(
-            3, 30, Optional.of(TARGET), Optional.of(TARGET), Autoscaling.Timing.OUT, Autoscaling.Timing.IN, false);
+            3, 30, Policy.Targets.of(Map.of(Measure.CPU, TARGET, Measure.MEMORY, TARGET)), Autoscaling.Timing.OUT, Autoscaling.Timing.IN, false);
+
+    /** They add a shard where the targets' tolerance ends, and remove one at half of the target. */
+    private static final Autoscaling THRESHOLDS = new Autoscaling(
+            SPEC.minShards(),
+            SPEC.maxShards(),
+            Policy.Thresholds.of(
+                    Map.of(Measure.CPU, 66, Measure.MEMORY, 66), Map.of(Measure.CPU, 30, Measure.MEMORY, 30)),
+            Autoscaling.Timing.THRESHOLD_OUT,
+            Autoscaling.Timing.THRESHOLD_IN,
+            false);
 
     private Weeks() {}
 
@@ -89,12 +100,20 @@ final class Weeks {
         }
     }
 
-    static Rule operator() {
+    static Rule targets() {
+        return operator(SPEC);
+    }
+
+    static Rule thresholds() {
+        return operator(THRESHOLDS);
+    }
+
+    private static Rule operator(Autoscaling spec) {
         Autoscaler autoscaler = new Autoscaler();
         AtomicReference<Findings> stored = new AtomicReference<>(Findings.NONE);
         return (loads, lastScale, now) -> {
             Autoscaler.Outcome outcome = autoscaler.round(
-                    SPEC,
+                    spec,
                     loads,
                     new Scale(loads.size(), lastScale, Objects.requireNonNull(stored.get())),
                     Optional.empty(),
@@ -164,8 +183,7 @@ final class Weeks {
         return IntStream.range(0, shards)
                 .mapToObj(shard -> {
                     double percent = load == Load.HOT_SHARD && shard == 0 ? 100 : Math.min(100, usual);
-                    return new ShardLoad(
-                            new ShardId(shard), load.isMemory() ? 0 : percent, load.isMemory() ? percent : 0, work);
+                    return Loads.shard(shard, load.isMemory() ? 0 : percent, load.isMemory() ? percent : 0, work);
                 })
                 .toList();
     }

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WeeksTest {
     private static final double TOLERATED = 1.1 * Weeks.TARGET;
     private static final int SEEDS = 3;
-    private static final Map<Weeks.Load, Figures> OURS = table(Weeks::operator);
+    private static final Map<Weeks.Load, Figures> OURS = table(Weeks::targets);
+    private static final Map<Weeks.Load, Figures> THRESHOLDS = table(Weeks::thresholds);
     private static final Map<Weeks.Load, Figures> PEER = table(Weeks::horizontalPodAutoscaler);
 
     /** The means of some runs. */
@@ -59,7 +60,7 @@ class WeeksTest {
     @ParameterizedTest
     @ValueSource(doubles = {0.7, 1.5})
     void isOverTargetNoLongerThanAHorizontalPodAutoscalerOnADailyCurve(double amplitude) {
-        Figures ours = Figures.of(Weeks.Load.DAILY, Weeks::operator, LongStream.of(77), amplitude);
+        Figures ours = Figures.of(Weeks.Load.DAILY, Weeks::targets, LongStream.of(77), amplitude);
         Figures peer = Figures.of(Weeks.Load.DAILY, Weeks::horizontalPodAutoscaler, LongStream.of(77), amplitude);
 
         assertThat(ours.over()).isLessThanOrEqualTo(peer.over());
@@ -69,6 +70,7 @@ class WeeksTest {
     @EnumSource(names = {"PUBLISH", "OVERHEAD", "FULL_CACHE"})
     void staysSmallUnderLoadThatShardsDoNotDivide(Weeks.Load load) {
         assertThat(requireNonNull(OURS.get(load)).shards()).isLessThan(6);
+        assertThat(requireNonNull(THRESHOLDS.get(load)).shards()).isLessThan(6);
     }
 
     @Test
@@ -76,16 +78,20 @@ class WeeksTest {
         StringBuilder rows = new StringBuilder();
         for (Weeks.Load load : Weeks.Load.values()) {
             Figures ours = requireNonNull(OURS.get(load));
+            Figures thresholds = requireNonNull(THRESHOLDS.get(load));
             Figures peer = requireNonNull(PEER.get(load));
             rows.append(String.format(
                     Locale.ROOT,
-                    "| %s | %.0f (%.0f) | %.1f %% (%.1f %%) | %.1f (%.1f) |\n",
+                    "| %s | %.0f / %.0f / %.0f | %.1f / %.1f / %.1f | %.1f / %.1f / %.1f |\n",
                     load.name().toLowerCase(Locale.ROOT).replace('_', ' '),
                     ours.changes(),
+                    thresholds.changes(),
                     peer.changes(),
                     ours.over(),
+                    thresholds.over(),
                     peer.over(),
                     ours.shards(),
+                    thresholds.shards(),
                     peer.shards()));
         }
         Path page = Path.of("../docs/dev/SCALING.md");
@@ -100,7 +106,7 @@ class WeeksTest {
     }
 
     private static String plot() {
-        Weeks.Run run = Weeks.run(Weeks.Load.DAILY, Weeks.operator(), 1, 1);
+        Weeks.Run run = Weeks.run(Weeks.Load.DAILY, Weeks.targets(), 1, 1);
         List<Double> loads = IntStream.range(0, Weeks.ROUNDS)
                 .mapToObj(i -> run.percents().get(i) * run.sizes().get(i))
                 .toList();

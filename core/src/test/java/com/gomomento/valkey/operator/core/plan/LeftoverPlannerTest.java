@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.load.Autoscaling;
+import com.gomomento.valkey.operator.core.load.Measure;
+import com.gomomento.valkey.operator.core.load.Policy;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ShardId;
@@ -34,7 +36,7 @@ class LeftoverPlannerTest {
     private static final Instant NOW = Instant.parse("2026-12-01T03:00:00Z");
     private static final Instant LONG_AGO = NOW.minusSeconds(3600);
     private static final Autoscaling BOUNDS = new Autoscaling(
-            1, 4, Optional.empty(), Optional.of(80), Autoscaling.Timing.OUT, Autoscaling.Timing.IN, false);
+            1, 4, Policy.Targets.of(Map.of(Measure.MEMORY, 80)), Autoscaling.Timing.OUT, Autoscaling.Timing.IN, false);
 
     private ClusterDeclaration cluster = ClusterDeclaration.of(new ClusterKey("shop", "orders"), "new", "small", 1, 0);
     private Optional<Autoscaling> autoscaling = Optional.empty();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.load.Autoscaling;
+import com.gomomento.valkey.operator.core.load.Measure;
+import com.gomomento.valkey.operator.core.load.Policy;
 import com.gomomento.valkey.operator.core.load.Findings;
 import com.gomomento.valkey.operator.core.load.Reading;
 import com.gomomento.valkey.operator.core.load.Scale;
@@ -44,7 +46,7 @@ class LoadLoopTest implements LoadPort, ValkeyPort {
     private final Set<NodeName> mute = new HashSet<>();
     private final List<String> events = new ArrayList<>();
     private Optional<Autoscaling> spec =
-            Optional.of(new Autoscaling(1, 9, Optional.empty(), Optional.of(60), AT_ONCE, AT_ONCE, false));
+            Optional.of(new Autoscaling(1, 9, Policy.Targets.of(Map.of(Measure.MEMORY, 60)), AT_ONCE, AT_ONCE, false));
     private Optional<Scale> stored = Optional.empty();
     private double cores;
     private Duration serversClock = Duration.ZERO;
@@ -68,7 +70,7 @@ class LoadLoopTest implements LoadPort, ValkeyPort {
     /** What a step has brought is stored, because otherwise each restart of the operator would add shards. */
     @Test
     void holdsAfterAUselessStepThatAnEarlierOperatorTook() {
-        spec = Optional.of(new Autoscaling(1, 9, Optional.of(60), Optional.empty(), AT_ONCE, AT_ONCE, false));
+        spec = Optional.of(new Autoscaling(1, 9, Policy.Targets.of(Map.of(Measure.CPU, 60)), AT_ONCE, AT_ONCE, false));
         Findings begun = Findings.NONE.withBefore(Optional.of(new Reading(2, 100, 0, 0)));
         stored = Optional.of(new Scale(3, Optional.of(scene.now), begun));
         cores = 1;

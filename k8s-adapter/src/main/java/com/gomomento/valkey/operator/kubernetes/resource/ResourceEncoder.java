@@ -96,6 +96,7 @@ public final class ResourceEncoder {
         SequencedMap<String, Object> json = new LinkedHashMap<>();
         putOrNull(json, "autoscaling", scale.map(chosen -> {
             SequencedMap<String, Object> fields = new LinkedHashMap<>();
+            fields.put("desiredShards", chosen.shards());
             fields.put("shards", chosen.shards());
             putOrNull(fields, "lastScaleTime", chosen.lastScaleTime().map(ResourceEncoder::time));
             FindingFields.write(chosen.findings(), fields);

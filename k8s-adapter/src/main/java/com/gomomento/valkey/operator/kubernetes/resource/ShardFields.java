@@ -1,8 +1,12 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
 
 import com.gomomento.valkey.operator.core.load.Autoscaling;
+import com.gomomento.valkey.operator.core.load.Measure;
+import com.gomomento.valkey.operator.core.load.Policy;
 import com.gomomento.valkey.operator.core.load.Scale;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -10,9 +14,14 @@ import java.util.Optional;
  *
  * @param shards {@code spec.shards}
  * @param autoscaling {@code spec.autoscaling}, with bounds that allow at most 500 members
- * @param scale {@code status.autoscaling}
+ * @param scale {@code status.autoscaling}. Momento's releases write only {@code desiredShards} there, and earlier builds only {@code shards}.
  */
 public record ShardFields(int shards, Optional<Autoscaling> autoscaling, Optional<Scale> scale) {
+
+    private static final Map<Measure, String> TARGETS =
+            Map.of(Measure.CPU, "targetCpuPercent", Measure.MEMORY, "targetMemoryPercent");
+    private static final Map<Measure, String> THRESHOLDS =
+            Map.of(Measure.CPU, "cpuPercent", Measure.MEMORY, "memoryPercent", Measure.BANDWIDTH, "bandwidthMbps");
 
     /** Reads a ValkeyCluster that {@link ResourceDecoder#cluster} finds usable. */
     public static ShardFields of(CustomObject cluster) {
@@ -23,6 +32,7 @@ public record ShardFields(int shards, Optional<Autoscaling> autoscaling, Optiona
                 spec.requiredInteger("shards"),
                 spec.has("autoscaling") ? Optional.of(autoscaling(spec)) : Optional.empty(),
                 status.integer("shards")
+                        .or(() -> status.integer("desiredShards"))
                         .map(chosen -> new Scale(chosen, status.time("lastScaleTime"), FindingFields.read(status))));
     }
 
@@ -42,19 +52,45 @@ public record ShardFields(int shards, Optional<Autoscaling> autoscaling, Optiona
     private static Autoscaling autoscaling(Fields spec) {
         Fields fields = spec.object("autoscaling");
         int most = Autoscaling.mostShards(replicas(spec));
+        int least = Math.min(most, fields.requiredInteger("minShards"));
+        int greatest = Math.min(most, fields.requiredInteger("maxShards"));
+        Fields out = fields.object("scaleOut");
+        Fields in = fields.object("scaleIn");
+        Map<Measure, Integer> targets = numbers(fields, TARGETS);
+        if (!targets.isEmpty()) {
+            return new Autoscaling(
+                    least,
+                    greatest,
+                    Policy.Targets.of(targets),
+                    timing(out, "stabilizationSeconds", "cooldownSeconds", Autoscaling.Timing.OUT),
+                    timing(in, "stabilizationSeconds", "cooldownSeconds", Autoscaling.Timing.IN),
+                    in.flag("disabled"));
+        }
         return new Autoscaling(
-                Math.min(most, fields.requiredInteger("minShards")),
-                Math.min(most, fields.requiredInteger("maxShards")),
-                fields.integer("targetCpuPercent"),
-                fields.integer("targetMemoryPercent"),
-                timing(fields.object("scaleOut"), Autoscaling.Timing.OUT),
-                timing(fields.object("scaleIn"), Autoscaling.Timing.IN),
-                fields.object("scaleIn").flag("disabled"));
+                least,
+                greatest,
+                Policy.Thresholds.of(numbers(out, THRESHOLDS), numbers(in, THRESHOLDS)),
+                new Autoscaling.Timing(
+                        Duration.ZERO,
+                        seconds(fields, "scaleOutCooldownSeconds", Autoscaling.Timing.THRESHOLD_OUT.cooldown())),
+                timing(fields, "scaleInWindowSeconds", "scaleInCooldownSeconds", Autoscaling.Timing.THRESHOLD_IN),
+                in.flag("disabled"));
     }
 
-    private static Autoscaling.Timing timing(Fields fields, Autoscaling.Timing defaults) {
+    private static Map<Measure, Integer> numbers(Fields fields, Map<Measure, String> names) {
+        Map<Measure, Integer> numbers = new EnumMap<>(Measure.class);
+        names.forEach((measure, name) -> fields.integer(name).ifPresent(number -> numbers.put(measure, number)));
+        return numbers;
+    }
+
+    private static Autoscaling.Timing timing(
+            Fields fields, String stabilization, String cooldown, Autoscaling.Timing defaults) {
         return new Autoscaling.Timing(
-                fields.integer("stabilizationSeconds").map(Duration::ofSeconds).orElse(defaults.stabilization()),
-                fields.integer("cooldownSeconds").map(Duration::ofSeconds).orElse(defaults.cooldown()));
+                seconds(fields, stabilization, defaults.stabilization()),
+                seconds(fields, cooldown, defaults.cooldown()));
+    }
+
+    private static Duration seconds(Fields fields, String name, Duration otherwise) {
+        return fields.integer(name).map(Duration::ofSeconds).orElse(otherwise);
     }
 }

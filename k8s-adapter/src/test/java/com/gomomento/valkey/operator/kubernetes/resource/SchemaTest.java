@@ -180,7 +180,7 @@ class SchemaTest {
 
     @ParameterizedTest
     @CsvSource({
-        "CLUSTER, 'State, Shards, Replicas, Ready, Version, Age', 'Config, Message'",
+        "CLUSTER, 'State, Shards, Replicas, Ready, Version, Age, Desired Shards', 'Config, Message'",
         "NODE, 'Cluster, Shard, Role, Lifecycle, IP, Age, Image', 'CPU%, Memory%, Ops/s, Sampled'",
         "IMAGE, 'Repository, Tag, Version, Age', 'Digest'",
         "CONFIG, 'Base, Image, CPU, Memory, Updated, Rollout, Age', 'Message'",

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.load.Autoscaler;
 import com.gomomento.valkey.operator.core.load.Decision;
 import com.gomomento.valkey.operator.core.load.Findings;
+import com.gomomento.valkey.operator.core.load.PodLoad;
 import com.gomomento.valkey.operator.core.load.Scale;
 import com.gomomento.valkey.operator.core.load.ShardLoad;
 import com.gomomento.valkey.operator.core.model.ClusterState;
@@ -21,7 +22,9 @@ import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,31 +134,26 @@ public final class AutoscalingStep {
 
     private static List<ShardLoad> loads(
             List<ClusterStatus.Node> nodes, SortedMap<NodeName, Utilization> utilization, Map<NodeName, Work> work) {
-        SortedMap<ShardId, ShardLoad> loads = new TreeMap<>();
+        SortedMap<ShardId, List<PodLoad>> pods = new TreeMap<>();
+        Map<ShardId, Work> ofShards = new HashMap<>();
         for (ClusterStatus.Node node : nodes) {
             Utilization sample = utilization.get(node.name());
             if (sample != null) {
-                double memory = node.role().equals(Optional.of(Role.PRIMARY))
-                        ? sample.memoryPercent().orElseThrow()
-                        : 0;
-                loads.merge(
-                        node.shard(),
-                        new ShardLoad(
-                                node.shard(), sample.cpuPercent(), memory, work.getOrDefault(node.name(), Work.NONE)),
-                        (one, other) -> new ShardLoad(
-                                one.shard(),
-                                Math.max(one.cpuPercent(), other.cpuPercent()),
-                                Math.max(one.memoryPercent(), other.memoryPercent()),
-                                one.work().plus(other.work())));
+                pods.computeIfAbsent(node.shard(), _ -> new ArrayList<>())
+                        .add(PodLoad.of(node.name(), node.role().equals(Optional.of(Role.PRIMARY)), sample));
+                ofShards.merge(node.shard(), work.getOrDefault(node.name(), Work.NONE), Work::plus);
             }
         }
-        return List.copyOf(loads.values());
+        return pods.entrySet().stream()
+                .map(shard -> new ShardLoad(
+                        shard.getKey(), shard.getValue(), ofShards.getOrDefault(shard.getKey(), Work.NONE)))
+                .toList();
     }
 
-    /** Stores what was learnt while the size stays. */
+    /** Stores what was learnt while the size stays. The first round always writes, which completes a status of another release. */
     private void note(LoadPort.Cluster cluster, Findings findings) {
         cluster.scale()
-                .filter(scale -> !scale.findings().equals(findings))
+                .filter(scale -> previous.isEmpty() || !scale.findings().equals(findings))
                 .ifPresent(scale ->
                         store(cluster, Optional.of(new Scale(scale.shards(), scale.lastScaleTime(), findings))));
     }
@@ -166,7 +164,7 @@ public final class AutoscalingStep {
         Optional<Instant> changedAt = to == from ? Optional.empty() : Optional.of(now);
         if (store(cluster, Optional.of(new Scale(to, changedAt, findings))) && to != from) {
             toldAt.clear();
-            String reason = to > from ? "ScaledOut" : "ScaledIn";
+            String reason = to > from ? "ScaleOut" : "ScaleIn";
             String sentence = "shards go from " + from + " to " + to + " because " + change.why();
             tell(cluster, "autoscaling changes the number of shards", new ClusterEvent(false, reason, sentence));
         }

@@ -52,14 +52,14 @@ class AutoscalingByCpu {
                     int number = client;
                     clients.execute(() -> whileLoaded(() -> publish(chat, number)));
                 }
-                chat.awaitEvent("ScaledOut x1: shards go from 2 to", LIMIT);
+                chat.awaitEvent("ScaleOut x1: shards go from 2 to", LIMIT);
                 Patience.until(LIMIT, "a hold", () -> chat.events().stream().anyMatch(event -> event.contains(HELD)));
-                shop.awaitEvent("ScaledOut x1: shards go from 2 to 3 because CPU is at", LIMIT);
+                shop.awaitEvent("ScaleOut x1: shards go from 2 to 3 because CPU is at", LIMIT);
 
                 scenario.bench().operator().kill();
                 Patience.until(LIMIT, "the hold of the new operator", () -> holds(scenario) >= 2);
                 assertThat(chat.events())
-                        .filteredOn(event -> event.startsWith("ScaledOut"))
+                        .filteredOn(event -> event.startsWith("ScaleOut"))
                         .hasSize(1);
             } finally {
                 loaded.set(false);

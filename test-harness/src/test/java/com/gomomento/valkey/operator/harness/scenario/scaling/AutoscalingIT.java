@@ -53,7 +53,7 @@ class AutoscalingIT {
 
         try (Writer writer = cluster.startWriter()) {
             forAllKeys(cluster, key -> List.of("SET", key, "x".repeat(8000)));
-            cluster.awaitEvent("ScaledOut x1: shards go from 1 to 2 because memory is at", LIMIT);
+            cluster.awaitEvent("ScaleOut x1: shards go from 1 to 2 because memory is at", LIMIT);
             awaitShards(scenario, cluster, 2);
             assertThat(cluster.patch(Map.of("shards", 1)))
                     .as("the spec is as Git has it")
@@ -62,7 +62,7 @@ class AutoscalingIT {
             scenario.bench().kubectl().run("-n", scenario.namespace(), "scale", "valkeycluster/shop", "--replicas=5");
             forAllKeys(cluster, key -> List.of("DEL", key));
             cluster.awaitEvent("ShardsIgnored x1: spec.shards is 5, but autoscaling keeps 2", LIMIT);
-            cluster.awaitEvent("ScaledIn x1: shards go from 2 to 1", LIMIT);
+            cluster.awaitEvent("ScaleIn x1: shards go from 2 to 1", LIMIT);
             awaitShards(scenario, cluster, 1);
             writer.stop();
             writer.assertNothingLost();

@@ -136,3 +136,21 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The Valkey operator samples no node any more"
+  # Each sample holds the GiB-hours of one minute, so sum_over_time gives those of any period, also for a cluster that is gone.
+  # The divisor 60 belongs to the interval, so change neither without the other.
+  - name: valkey-usage
+    interval: 1m
+    rules:
+      # This counts the memory limit of the server in each running pod, and needs kube-state-metrics' standard metrics of pods.
+      # A pod has the name of its ValkeyNode, which names the cluster. With max and group, a second kube-state-metrics adds nothing.
+      - record: cluster_name:valkey_memory_gib_hours:1m
+        expr: >-
+          sum by (namespace, cluster_name) (
+            max by (namespace, pod) (
+              kube_pod_container_resource_limits{container="valkey", resource="memory"}
+              and on (namespace, pod, uid) kube_pod_status_phase{phase="Running"} == 1)
+            * on (namespace, pod) group_right ()
+            group by (namespace, pod, cluster_name) (label_replace(valkey_node_created, "pod", "$1", "node_name", "(.+)"))
+          ) / 2^30 / 60
+      - record: namespace:valkey_memory_gib_hours:1m
+        expr: sum by (namespace) (cluster_name:valkey_memory_gib_hours:1m)

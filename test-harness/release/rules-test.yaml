@@ -416,3 +416,121 @@ tests:
       - expr: *ValkeyImportFailed
         eval_time: 12m
         exp_samples: []
+  # The GiB-hours are rounded, because promtool compares exactly. 1073741824 bytes are 1 GiB, and x59 gives the 60 samples of an hour.
+  - name: GiB-hours count only the memory limits of the servers
+    interval: 1m
+    input_series:
+      - series: 'kube_pod_container_resource_limits{namespace="shop",pod="cache-0000a",container="valkey",resource="memory"}'
+        values: 1073741824x59
+      - series: 'kube_pod_status_phase{namespace="shop",pod="cache-0000a",phase="Running"}'
+        values: 1x59
+      - series: 'valkey_node_created{namespace="shop",cluster_name="cache",node_name="cache-0000a"}'
+        values: 1800000000x59
+      - series: 'kube_pod_container_resource_limits{namespace="shop",pod="cache-0000b",container="valkey",resource="memory"}'
+        values: 1073741824x59
+      - series: 'kube_pod_status_phase{namespace="shop",pod="cache-0000b",phase="Running"}'
+        values: 1x59
+      - series: 'valkey_node_created{namespace="shop",cluster_name="cache",node_name="cache-0000b"}'
+        values: 1800000000x59
+      - series: 'kube_pod_container_resource_limits{namespace="shop",pod="queue-0000a",container="valkey",resource="memory"}'
+        values: 4294967296x59
+      - series: 'kube_pod_status_phase{namespace="shop",pod="queue-0000a",phase="Running"}'
+        values: 1x59
+      - series: 'valkey_node_created{namespace="shop",cluster_name="queue",node_name="queue-0000a"}'
+        values: 1800000000x59
+      - series: 'kube_pod_container_resource_limits{namespace="blog",pod="cache-0000a",container="valkey",resource="memory"}'
+        values: 8589934592x59
+      - series: 'kube_pod_status_phase{namespace="blog",pod="cache-0000a",phase="Running"}'
+        values: 1x59
+      - series: 'valkey_node_created{namespace="blog",cluster_name="cache",node_name="cache-0000a"}'
+        values: 1800000000x59
+      - series: 'kube_pod_container_resource_limits{namespace="shop",pod="cache-0000a",container="valkey",resource="cpu"}'
+        values: 2x59
+      - series: 'kube_pod_container_resource_limits{namespace="shop",pod="cache-0000a",container="exporter",resource="memory"}'
+        values: 17179869184x59
+      - series: 'kube_pod_container_resource_limits{namespace="shop",pod="foreign-0",container="valkey",resource="memory"}'
+        values: 17179869184x59
+      - series: 'kube_pod_status_phase{namespace="shop",pod="foreign-0",phase="Running"}'
+        values: 1x59
+    promql_expr_test:
+      - expr: &clusters round(sum_over_time(cluster_name:valkey_memory_gib_hours:1m[30d]) * 1000) / 1000
+        eval_time: 59m
+        exp_samples:
+          - {labels: '{namespace="shop",cluster_name="cache"}', value: 2}
+          - {labels: '{namespace="shop",cluster_name="queue"}', value: 4}
+          - {labels: '{namespace="blog",cluster_name="cache"}', value: 8}
+      - expr: &namespaces round(sum_over_time(namespace:valkey_memory_gib_hours:1m[30d]) * 1000) / 1000
+        eval_time: 59m
+        exp_samples:
+          - {labels: '{namespace="shop"}', value: 6}
+          - {labels: '{namespace="blog"}', value: 8}
+  - name: GiB-hours count once while a second kube-state-metrics takes over
+    interval: 1m
+    input_series:
+      - series: 'kube_pod_container_resource_limits{namespace="shop",pod="cache-0000a",container="valkey",resource="memory",instance="one",uid="1"}'
+        values: 1073741824x39 stale
+      - series: 'kube_pod_status_phase{namespace="shop",pod="cache-0000a",phase="Running",instance="one",uid="1"}'
+        values: 1x39 stale
+      - series: 'valkey_node_created{namespace="shop",cluster_name="cache",node_name="cache-0000a",instance="one",uid="1"}'
+        values: 1800000000x39 stale
+      - series: 'kube_pod_container_resource_limits{namespace="shop",pod="cache-0000a",container="valkey",resource="memory",instance="two",uid="1"}'
+        values: _x20 1073741824x39
+      - series: 'kube_pod_status_phase{namespace="shop",pod="cache-0000a",phase="Running",instance="two",uid="1"}'
+        values: _x20 1x39
+      - series: 'valkey_node_created{namespace="shop",cluster_name="cache",node_name="cache-0000a",instance="two",uid="1"}'
+        values: _x20 1800000000x39
+    promql_expr_test:
+      - expr: *clusters
+        eval_time: 59m
+        exp_samples:
+          - {labels: '{namespace="shop",cluster_name="cache"}', value: 1}
+  # The first pod runs for 30 minutes with 1 GiB, and fails. The second is pending, and then runs for 15 minutes with 1 GiB and for 15 with 2.
+  - name: GiB-hours follow pods that end, begin and are resized
+    interval: 1m
+    input_series:
+      - series: 'kube_pod_container_resource_limits{namespace="shop",pod="cache-0000a",container="valkey",resource="memory"}'
+        values: 1073741824x39 stale
+      - series: 'kube_pod_status_phase{namespace="shop",pod="cache-0000a",phase="Running"}'
+        values: 1x29 0x9 stale
+      - series: 'kube_pod_status_phase{namespace="shop",pod="cache-0000a",phase="Failed"}'
+        values: 0x29 1x9 stale
+      - series: 'valkey_node_created{namespace="shop",cluster_name="cache",node_name="cache-0000a"}'
+        values: 1800000000x39 stale
+      - series: 'kube_pod_container_resource_limits{namespace="shop",pod="cache-0000b",container="valkey",resource="memory"}'
+        values: _x20 1073741824x24 2147483648x14
+      - series: 'kube_pod_status_phase{namespace="shop",pod="cache-0000b",phase="Running"}'
+        values: _x20 0x9 1x29
+      - series: 'kube_pod_status_phase{namespace="shop",pod="cache-0000b",phase="Pending"}'
+        values: _x20 1x9 0x29
+      - series: 'valkey_node_created{namespace="shop",cluster_name="cache",node_name="cache-0000b"}'
+        values: _x20 1800001200x39
+    promql_expr_test:
+      - expr: *clusters
+        eval_time: 59m
+        exp_samples:
+          - {labels: '{namespace="shop",cluster_name="cache"}', value: 1.25}
+  - name: the GiB-hours of a deleted cluster stay, and grow no more
+    interval: 1m
+    input_series:
+      - series: 'kube_pod_container_resource_limits{namespace="shop",pod="cache-0000a",container="valkey",resource="memory"}'
+        values: 1073741824x29 stale
+      - series: 'kube_pod_status_phase{namespace="shop",pod="cache-0000a",phase="Running"}'
+        values: 1x29 stale
+      - series: 'valkey_node_created{namespace="shop",cluster_name="cache",node_name="cache-0000a"}'
+        values: 1800000000x29 stale
+      - series: 'kube_pod_container_resource_limits{namespace="shop",pod="queue-0000a",container="valkey",resource="memory"}'
+        values: 1073741824x59
+      - series: 'kube_pod_status_phase{namespace="shop",pod="queue-0000a",phase="Running"}'
+        values: 1x59
+      - series: 'valkey_node_created{namespace="shop",cluster_name="queue",node_name="queue-0000a"}'
+        values: 1800000000x59
+    promql_expr_test:
+      - expr: *clusters
+        eval_time: 59m
+        exp_samples:
+          - {labels: '{namespace="shop",cluster_name="cache"}', value: 0.5}
+          - {labels: '{namespace="shop",cluster_name="queue"}', value: 1}
+      - expr: *namespaces
+        eval_time: 59m
+        exp_samples:
+          - {labels: '{namespace="shop"}', value: 1.5}

@@ -31,7 +31,7 @@ start_monitoring() {
     (umask 077 && kube config view --raw --flatten -o json |
         jq '.users[].user.as = "system:serviceaccount:kube-system:kube-state-metrics"' >"$kubeconfig")
     cp "$ROOT"/deploy/monitoring/{rules,kube-state-metrics}.yaml "$ROOT/test-harness/local/monitoring/prometheus.yaml" "$STATE"
-    start_monitor kube-state-metrics "$MONITORS/kube-state-metrics" --kubeconfig="$kubeconfig" --resources=deployments \
+    start_monitor kube-state-metrics "$MONITORS/kube-state-metrics" --kubeconfig="$kubeconfig" --resources=deployments,pods \
         --host=127.0.0.1 --port=9080 --telemetry-host=127.0.0.1 --telemetry-port=9081 \
         --custom-resource-state-config-file="$STATE/kube-state-metrics.yaml"
     start_monitor prometheus "$MONITORS/debian/usr/bin/prometheus" --config.file="$STATE/prometheus.yaml" \

@@ -6,7 +6,7 @@
 
   <groupId>com.gomomento.valkey.operator</groupId>
   <artifactId>valkey-operator</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.11.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Valkey Operator</name>
   <description>Forms, scales, upgrades, secures, heals and watches Valkey clusters on Kubernetes.</description>

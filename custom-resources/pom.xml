@@ -7,7 +7,7 @@
   <parent>
     <groupId>com.gomomento.valkey.operator</groupId>
     <artifactId>valkey-operator</artifactId>
-    <version>0.7.0-SNAPSHOT</version>
+    <version>0.11.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>valkey-operator-custom-resources</artifactId>

@@ -263,7 +263,7 @@ data:
   # Serves the operator's own metrics. Without it, no port is open.
   # metricsPort: "8080"
   # The image of the pods that run backups, restores and imports. Without it, the operator takes the image of its own pod.
-  # moverImage: registry.example.com/valkey-operator:0.7.0
+  # moverImage: registry.example.com/valkey-operator:v0.11.0
   # The proxy through which movers reach S3, and the hosts that they reach without it.
   # moverProxy: http://proxy.example.com:3128
   # moverNoProxy: .svc,.cluster.local
@@ -338,7 +338,7 @@ spec:
       containers:
         - name: operator
           # No image is published, and no registry can have this name. Load your build under it, or name your own registry.
-          image: unpublished.invalid/valkey-operator:0.7.0
+          image: unpublished.invalid/valkey-operator:v0.11.0
           imagePullPolicy: IfNotPresent
           env:
             - name: RUST_LOG

@@ -34,7 +34,7 @@ jobs:
             exit 1
           fi
           account=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}
-          printf '%s\n' "account=$account" "image=$account/valkey-operator:$version" >>"$GITHUB_OUTPUT"
+          printf '%s\n' "account=$account" "image=$account/valkey-operator:v$version" >>"$GITHUB_OUTPUT"
 
   test:
     needs: name

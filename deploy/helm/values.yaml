@@ -1,7 +1,7 @@
 # README.md describes each value.
 
 # No registry can have this name. Load your build under it, or name your own registry.
-image: unpublished.invalid/valkey-operator:0.7.0
+image: unpublished.invalid/valkey-operator:v0.11.0
 imagePullPolicy: IfNotPresent
 imagePullSecrets: []
 replicaCount: 1

@@ -1,7 +1,8 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """Writes the manifests, the Helm chart and the kubectl plugin of a release into a folder. Usage: manifests.py FOLDER IMAGE
 
 VALKEY_OPERATOR_RELEASE_URL is the address under which the files will be published. The manifest for krew names it.
+It runs in Debian's Python, which may not be the first on the PATH, because it needs the package python3-yaml.
 """
 import gzip
 import hashlib
@@ -11,6 +12,8 @@ import os
 import pathlib
 import sys
 import tarfile
+
+import yaml
 
 DEPLOY = pathlib.Path(__file__).resolve().parent.parent
 
@@ -60,6 +63,12 @@ def with_v06_columns(crd: pathlib.Path) -> str:
     return "".join(lines[:heading + 1] + first + wide + lines[end:])
 
 
+def as_json_list(files: list[pathlib.Path]) -> str:
+    """Returns the object of each YAML file in one List, which kubectl applies like the files themselves."""
+    items = [yaml.load(file.read_text(), yaml.CSafeLoader) for file in files]
+    return json.dumps({"apiVersion": "v1", "kind": "List", "items": items}, indent=2) + "\n"
+
+
 def write_archive(archive: pathlib.Path, files: dict[str, bytes], mode: int) -> None:
     """Leaves out times and owners, so that the same files give the same checksum."""
     with gzip.GzipFile(archive, "wb", mtime=0) as packed, tarfile.open(fileobj=packed, mode="w") as tar:
@@ -107,6 +116,7 @@ def main(target: pathlib.Path, image: str) -> None:
     for optional in ("catalog.yaml", "confinement.yaml"):
         (target / optional).write_text((DEPLOY / optional).read_text())
     (target / "crds.yaml").write_text("---\n".join(crd.read_text() for crd in crds))
+    (target / "crds.json").write_text(as_json_list(crds))
     (target / "crds-v06-columns.yaml").write_text("---\n".join(map(with_v06_columns, crds)))
 
     lines, at = only_line(DEPLOY / "helm/Chart.yaml", "version: ")

@@ -1,6 +1,6 @@
 #!/bin/bash
 # release.sh [--check] IMAGE: makes everything that people install, in the folder dist. --check only checks the arguments and the system.
-# It needs Debian, Maven, Python and JDK 25 in JAVA_HOME, but no root, Docker or Kubernetes. It uses no cached image, so a release has
+# It needs Debian, Maven, python3-yaml and JDK 25 in JAVA_HOME, but no root, Docker or Kubernetes. It uses no cached image, so a release has
 # the security updates of its day.
 # shellcheck source=deploy/image/common.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../image/common.sh"
@@ -32,7 +32,7 @@ only_check=""
 if [ "${1:-}" = --check ]; then only_check=yes && shift; fi
 IMAGE=${1:-}
 [[ $# = 1 && $IMAGE =~ ^[a-z0-9][a-z0-9._:/-]*:[A-Za-z0-9._-]+$ ]] ||
-    fail "'$*' is no image; allowed is REPOSITORY:TAG, such as example.com/valkey-operator:0.7.0"
+    fail "'$*' is no image; allowed is REPOSITORY:TAG, such as example.com/valkey-operator:v0.11.0"
 command -v apt-get >/dev/null || fail "this is not Debian (no apt-get); deploy/Dockerfile builds the image on other systems"
 [ -z "$only_check" ] || exit 0
 

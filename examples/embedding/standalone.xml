@@ -27,7 +27,7 @@
       <dependency>
         <groupId>com.gomomento.valkey.operator</groupId>
         <artifactId>valkey-operator-bom</artifactId>
-        <version>0.7.0-SNAPSHOT</version>
+        <version>0.11.0-SNAPSHOT</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -35,7 +35,8 @@ test-harness/release/helm-test.sh "$1" dist/valkey-operator-*.tgz
 [[ $(kubectl get pods -o jsonpath='{.items[*].status.podIPs[*].ip}') =~ ^[0-9a-f:\ ]+$ ]]
 
 echo "== Two files"
-kubectl apply -f dist/crds.yaml -f dist/operator.yaml 2>/dev/null
+kubectl apply -f dist/crds.json -f dist/operator.yaml 2>/dev/null
+kubectl diff -f dist/crds.yaml # fails if the API server reads the two forms differently
 scales_to 3
 
 echo "== A primary dies"

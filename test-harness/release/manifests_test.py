@@ -1,5 +1,6 @@
 """What deploy/release/manifests.py writes, and which images the repository names."""
 import hashlib
+import json
 import os
 import pathlib
 import re
@@ -7,11 +8,13 @@ import subprocess
 import tarfile
 import tempfile
 import unittest
+from xml.etree import ElementTree
 
 import yaml
 from rendering import CHART, DEPLOY, ROOT, objects, pod, render
 
 DEFAULT_IMAGE = pod(objects((DEPLOY / "operator.yaml").read_text()))["spec"]["containers"][0]["image"]
+VERSION = yaml.safe_load((CHART / "Chart.yaml").read_text())["version"]
 IMAGE = "registry.example:5000/team/operator:1"
 URL = "https://example.com/releases/v1/"
 
@@ -26,11 +29,16 @@ class Release(unittest.TestCase):
         folder = self.write()
         self.assertEqual(objects((DEPLOY / "operator.yaml").read_text().replace(DEFAULT_IMAGE, IMAGE)),
                          objects((folder / "operator.yaml").read_text()))
-        packaged = render({}, "--include-crds", chart=folder / f"valkey-operator-{DEFAULT_IMAGE.split(':')[1]}.tgz")
+        packaged = render({}, "--include-crds", chart=folder / f"valkey-operator-{VERSION}.tgz")
         self.assertEqual(render({"image": IMAGE}, "--include-crds"), packaged)
         crds = {key: item for key, item in packaged.items() if key.startswith("CustomResourceDefinition/")}
         self.assertEqual(6, len(crds))
         self.assertEqual(crds, objects((folder / "crds.yaml").read_text()))
+
+    def test_the_crds_are_also_one_list_in_json(self) -> None:
+        folder = self.write()
+        self.assertEqual({"apiVersion": "v1", "kind": "List", "items": list(objects((folder / "crds.yaml").read_text()).values())},
+                         json.loads((folder / "crds.json").read_text()))
 
     def test_the_catalog_is_a_file_and_a_part_of_the_chart(self) -> None:
         folder = self.write()
@@ -63,7 +71,7 @@ class Release(unittest.TestCase):
         (platform,) = spec["platforms"]
         archive = folder / platform["uri"].removeprefix(URL)
         self.assertEqual(hashlib.sha256(archive.read_bytes()).hexdigest(), platform["sha256"])
-        self.assertEqual("v" + DEFAULT_IMAGE.split(":")[1], spec["version"])
+        self.assertEqual(f"v{VERSION}", spec["version"])
         with tarfile.open(archive) as plugin:
             self.assertIn(platform["bin"], plugin.getnames())
 
@@ -73,9 +81,15 @@ class Release(unittest.TestCase):
 
 
 class Names(unittest.TestCase):
-    def test_chart_and_image_have_one_version(self) -> None:
-        chart = yaml.safe_load((CHART / "Chart.yaml").read_text())
-        self.assertEqual({DEFAULT_IMAGE.split(":")[1]}, {chart["version"], chart["appVersion"]})
+    def test_chart_image_and_libraries_have_one_version(self) -> None:
+        self.assertEqual(VERSION, yaml.safe_load((CHART / "Chart.yaml").read_text())["appVersion"])
+        self.assertEqual(f"v{VERSION}", DEFAULT_IMAGE.split(":")[1])
+        self.assertEqual(VERSION, ElementTree.parse(ROOT / "pom.xml").findtext("{*}version", "").removesuffix("-SNAPSHOT"))
+
+    def test_the_first_steps_build_the_image_that_the_manifest_names(self) -> None:
+        for page in ("README.md", "docs/user/START.md"):
+            with self.subTest(page=page):
+                self.assertEqual({DEFAULT_IMAGE}, set(re.findall(r"unpublished\.invalid/\S+", (ROOT / page).read_text())))
 
     def test_nobody_else_can_publish_an_image_that_is_named(self) -> None:
         """Whoever owns such a name could run code with the operator's rights. The domains here are reserved (RFC 2606)."""

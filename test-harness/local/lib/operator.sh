@@ -163,7 +163,7 @@ command_release() {
     image=${1-$(operator_image_name)}
     "$ROOT/deploy/release/release.sh" --check "$image" "${@:2}"
     is_there mvn || missing+=(maven)
-    is_there python3 || missing+=(python3)
+    is_there /usr/lib/python3/dist-packages/yaml || missing+=(python3-yaml) # which brings Debian's Python
     if [ "$(id -u)" != 0 ]; then
         find_jdk25 >/dev/null || missing+=("a JDK 25 (set JAVA_HOME)")
         [ ${#missing[@]} = 0 ] || die "release: without root, these must be installed before: ${missing[*]}"

@@ -87,6 +87,9 @@ public final class Markers {
     /** Annotation: the pod, or the ValkeyCluster, was made by v0.6 and has been adopted. */
     public static final String ADOPTED = PREFIX + "adopted";
 
+    /** Finalizer of each ValkeyCluster that Momento's operator has made. An adoption removes it last. */
+    public static final String MOMENTO_FINALIZER = PREFIX + "cleanup";
+
     /** Annotation by which a user asks to undo the adoption of a ValkeyCluster. */
     public static final String UNDO_ADOPTION = PREFIX + "undo-adoption";
 

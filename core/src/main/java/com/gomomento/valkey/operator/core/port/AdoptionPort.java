@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.port;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.load.Autoscaling;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.Credentials;
@@ -10,7 +11,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What the core needs from Kubernetes to adopt a running cluster of v0.6. Every write can be repeated. */
+/**
+ * What the core needs from Kubernetes to adopt a running cluster of Momento's operator. Every write can be repeated. "v0.6" stands for
+ * all of its releases, up to v0.10.
+ */
 public interface AdoptionPort {
 
     /** Returns the cluster if v0.6 made it and {@link #finish} has not succeeded yet. For all others it asks the API server nothing. */
@@ -29,8 +33,9 @@ public interface AdoptionPort {
      * Makes these pods members, and removes the old ValkeyNodes without a running pod. {@link Cluster#adopted} is its last write.
      *
      * @param formed whether members may hold data
+     * @param size the number of shards to store in {@code status.autoscaling}; empty without autoscaling
      */
-    ActionResult adopt(ClusterDeclaration cluster, List<NodeRecord> members, boolean formed);
+    ActionResult adopt(ClusterDeclaration cluster, List<NodeRecord> members, boolean formed, Optional<Integer> size);
 
     /** Removes the ConfigMap, the Secret and the finalizers of v0.6. */
     ActionResult finish(ClusterDeclaration cluster);
@@ -75,6 +80,8 @@ public interface AdoptionPort {
      * @param users the ACL file
      * @param password of v0.6's own user
      * @param credentials of this operator's users, once they exist
+     * @param autoscaling {@code spec.autoscaling}
+     * @param desiredShards {@code status.autoscaling.desiredShards}, which v0.9 and later write
      */
     record Found(
             Catalog catalog,
@@ -82,6 +89,8 @@ public interface AdoptionPort {
             List<NodeRecord> running,
             String users,
             SecretText password,
-            Optional<Credentials> credentials)
+            Optional<Credentials> credentials,
+            Optional<Autoscaling> autoscaling,
+            Optional<Integer> desiredShards)
             implements Survey {}
 }

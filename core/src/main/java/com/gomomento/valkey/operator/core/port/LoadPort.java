@@ -11,7 +11,7 @@ import java.util.Optional;
 /** What utilization and autoscaling need from Kubernetes. */
 public interface LoadPort {
 
-    /** Returns one cluster; empty if it is gone or can't be read. */
+    /** Returns one cluster; empty if it is gone, can't be read, or still waits for its adoption. */
     Optional<Cluster> observe(ClusterKey key);
 
     /** Writes {@code status.utilization} of one ValkeyNode. Steps of the reconcile loop neither wait for it nor are woken by it. */

@@ -33,6 +33,11 @@ public interface UsersPort {
         return new TreeMap<>();
     }
 
+    /** Returns how many shards own slots in the view of each server that answered. It logs in as {@link #loadAs} does, and changes nothing. */
+    default SortedMap<NodeName, Integer> countShardsAs(String user, List<Target> servers) {
+        return new TreeMap<>();
+    }
+
     /** Lets servers log in to their primaries as this user from now on, and returns a result for each. */
     default SortedMap<NodeName, ActionResult> replicateAs(String user, SecretText password, List<Target> servers) {
         return new TreeMap<>();

@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.PodAnnotations;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
@@ -72,6 +73,13 @@ public final class MirrorEntries {
         /** True if it is being deleted, and the garbage collector is not at work on it. */
         public boolean heldByFinalizer() {
             return resource.deleting() && Collections.disjoint(finalizers, List.of("foregroundDeletion", "orphan"));
+        }
+
+        /** True if Momento's operator made it, and could still go on with it. */
+        public boolean awaitsAdoption() {
+            return finalizers.contains(Markers.MOMENTO_FINALIZER)
+                    && !(declaration instanceof Decoded.Usable<ClusterDeclaration>(ClusterDeclaration cluster)
+                            && cluster.requests().containsKey(Markers.ADOPTED));
         }
 
         /** True if its Service has to name pods that are not Ready. */

@@ -34,7 +34,7 @@ public final class ResourceDecoder {
 
     /** Why a ValkeyNode of v0.6 can't be read. */
     public static final String NODE_OF_V06 =
-            "v0.6 made it, and only a cluster with its finalizer valkey.gomomento.com/cleanup is adopted";
+            "Momento's operator made it, and only a cluster with its finalizer valkey.gomomento.com/cleanup is adopted";
 
     private ResourceDecoder() {}
 

@@ -26,6 +26,7 @@ import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
+import com.gomomento.valkey.operator.kubernetes.resource.ShardFields;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -37,9 +38,6 @@ import java.util.function.BiFunction;
 
 /** Adopts the objects that v0.6 has created. */
 public final class V06Objects implements AdoptionPort {
-
-    /** Each ValkeyCluster of v0.6 has it. It is removed last. */
-    static final String FINALIZER = Markers.PREFIX + "cleanup";
 
     private final ApiServer api;
     private final V06Calls calls;
@@ -66,7 +64,7 @@ public final class V06Objects implements AdoptionPort {
                 .get(ObjectName.of(key))
                 .filter(cluster -> cluster.incomplete().isEmpty())
                 .map(Cached::value)
-                .filter(seen -> seen.finalizers().contains(FINALIZER))
+                .filter(seen -> seen.finalizers().contains(Markers.MOMENTO_FINALIZER))
                 .flatMap(seen -> Mirror.readable(seen.declaration())
                         .map(cluster -> new Cluster(
                                 cluster,
@@ -100,11 +98,12 @@ public final class V06Objects implements AdoptionPort {
                     ? Map.of()
                     : MirrorEntries.wholeSecret(calls.owned(ResourceKind.SECRET, V06Calls.passwords(cluster), cluster))
                             .data();
-            Tenant tenant = ClusterObserver.tenant(mirror.clusters
+            MirrorEntries.ClusterSeen itself = mirror.clusters
                     .get(ObjectName.of(cluster.key()))
                     .map(Cached::value)
                     .filter(seen -> Mirror.readable(seen.declaration()).isPresent())
-                    .orElseThrow(() -> new V06Calls.Failure("the cluster is gone")));
+                    .orElseThrow(() -> new V06Calls.Failure("the cluster is gone"));
+            Tenant tenant = ClusterObserver.tenant(itself);
             return switch (complete.apply(mirror.catalog().withTenant(tenant), cluster)) {
                 case Decoded.Unusable<Catalog>(String sentence) -> new Unclear(sentence);
                 case Decoded.Usable<Catalog>(Catalog catalog) ->
@@ -114,7 +113,12 @@ public final class V06Objects implements AdoptionPort {
                             running,
                             users,
                             SecretText.of(passwords.getOrDefault(Names.OPERATOR_PASSWORD_KEY, "missing")),
-                            ClusterObserver.credentials(mirror, cluster));
+                            ClusterObserver.credentials(mirror, cluster),
+                            ShardFields.of(itself.resource()).autoscaling(),
+                            tried.at("status")
+                                    .at("autoscaling")
+                                    .number("desiredShards")
+                                    .map(Long::intValue));
             };
         } catch (V06Calls.Failure e) {
             return new Unclear(e.words);
@@ -163,7 +167,8 @@ public final class V06Objects implements AdoptionPort {
     }
 
     @Override
-    public ActionResult adopt(ClusterDeclaration cluster, List<NodeRecord> members, boolean formed) {
+    public ActionResult adopt(
+            ClusterDeclaration cluster, List<NodeRecord> members, boolean formed, Optional<Integer> size) {
         return V06Calls.attempt(() -> {
             KubeObject object = calls.itself(cluster);
             if (object.metadata().at("annotations").has(Markers.ADOPTED)) {
@@ -187,6 +192,7 @@ public final class V06Objects implements AdoptionPort {
             }
             Map<String, Object> status = new TreeMap<>(formed ? ResourceEncoder.formed(clock.instant()) : Map.of());
             status.put("state", (formed ? ClusterState.UPDATING : ClusterState.CREATING).word());
+            size.ifPresent(shards -> status.put("autoscaling", Map.of("desiredShards", shards, "shards", shards)));
             KubeObject told = calls.patchStatus(ResourceKind.CLUSTER, object, status);
             Map<String, Object> marks = V06Undo.removing(Markers.GOING_BACK);
             marks.put(Markers.ADOPTED, "v0.6");
@@ -226,7 +232,7 @@ public final class V06Objects implements AdoptionPort {
                                 .filter(object -> V06Calls.isOf(cluster, object))
                                 .ifPresent(object -> calls.delete(kind, object)));
             }
-            calls.release(ResourceKind.CLUSTER, calls.itself(cluster), FINALIZER);
+            calls.release(ResourceKind.CLUSTER, calls.itself(cluster), Markers.MOMENTO_FINALIZER);
         });
     }
 

@@ -70,6 +70,14 @@ record V06Undo(V06Calls calls, Mirror mirror) implements AdoptionPort.Undo {
             Map<String, Object> status =
                     removing(object.at("status").fields().keySet().toArray(String[]::new));
             status.keySet().removeAll(Set.of("formedAt", "targetSpec"));
+            KubeObject autoscaling = object.at("status").at("autoscaling");
+            if (autoscaling.has("desiredShards")) {
+                // Without it, v0.9 might go back to spec.shards.
+                Map<String, Object> others =
+                        removing(autoscaling.fields().keySet().toArray(String[]::new));
+                others.remove("desiredShards");
+                status.put("autoscaling", others);
+            }
             status.put("state", ClusterState.ACTIVE.word());
             annotate(calls.patchStatus(ResourceKind.CLUSTER, object, status), removing(Markers.GOING_BACK));
         });

@@ -69,7 +69,9 @@ public final class KubernetesLoadPort implements LoadPort {
         // The version is read first. If the rest is newer, a write with that version fails.
         Optional<Cached<MirrorEntries.ClusterSeen>> seen = mirror.clusters
                 .get(ObjectName.of(key))
-                .filter(cluster -> cluster.value().declaration() instanceof Decoded.Usable);
+                .filter(cluster -> cluster.value().declaration() instanceof Decoded.Usable)
+                // The adoption stores the first size. The autoscaler would take spec.shards for it.
+                .filter(cluster -> !cluster.value().awaitsAdoption());
         if (seen.isEmpty() || !(observer.observe(key) instanceof KubernetesPort.Present present)) {
             return Optional.empty();
         }

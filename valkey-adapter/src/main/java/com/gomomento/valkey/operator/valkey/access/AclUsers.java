@@ -208,6 +208,12 @@ public record AclUsers(Connections connections, FanOut fanOut, Limits limits) im
     }
 
     @Override
+    public SortedMap<NodeName, Integer> countShardsAs(String user, List<Target> servers) {
+        return fanOut.byName(
+                servers, limits.longestAction(), server -> SocketProbe.clusterSizeAs(user, server, limits.observe()));
+    }
+
+    @Override
     public SortedMap<NodeName, ActionResult> replicateAs(String user, SecretText password, List<Target> servers) {
         return tell(servers, _ -> List.of(replicationLogin(user, password)));
     }

@@ -12,12 +12,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Checks with a plain socket whether a server answers: connects, logs in, and sends {@code PING}. It tells a refused connection, a frozen
  * server and a wrong password apart. The socket is kept only after a good answer.
  */
 public final class SocketProbe {
+
+    private static final Pattern CLUSTER_SIZE = Pattern.compile("cluster_size:(\\d{1,5})");
+
+    /** {@code cluster_size} is among the first lines of {@code CLUSTER INFO}. */
+    private static final int MOST_LINES = 64;
 
     private SocketProbe() {}
 
@@ -75,6 +82,27 @@ public final class SocketProbe {
             return new ActionResult.Applied();
         } catch (IOException e) {
             return new ActionResult.Unknown(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Asks as another user how many primaries own slots. Empty if the server does not tell. */
+    public static Optional<Integer> clusterSizeAs(String user, Target target, Duration limit) {
+        try (RespSocket socket = new RespSocket(target)) {
+            socket.dial(limit);
+            long end = System.nanoTime() + limit.toNanos();
+            socket.send(List.of(socket.login(user), List.of("CLUSTER", "INFO")));
+            if (!socket.line(end).startsWith("+") || !socket.line(end).startsWith("$")) {
+                return Optional.empty();
+            }
+            for (int read = 0; read < MOST_LINES; read++) {
+                Matcher size = CLUSTER_SIZE.matcher(socket.line(end));
+                if (size.matches()) {
+                    return Optional.of(Integer.parseInt(size.group(1)));
+                }
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
         }
     }
 

@@ -118,6 +118,25 @@ class SocketProbeTest {
     }
 
     @Test
+    void readsTheSizeOfTheClusterOnlyAfterALogin() throws IOException {
+        String info = "$58\r\ncluster_state:ok\r\ncluster_known_nodes:6\r\ncluster_size:3\r\n\r\n";
+        assertThat(clusterSize("+OK\r\n" + info)).contains(3);
+        assertThat(clusterSize("-WRONGPASS\r\n" + info)).isEmpty();
+        assertThat(clusterSize("+OK\r\n-NOPERM\r\n")).isEmpty();
+    }
+
+    private static Optional<Integer> clusterSize(String bytes) throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            Thread answering = Thread.startVirtualThread(() -> answer(server, bytes, 0));
+            try {
+                return SocketProbe.clusterSizeAs("old", target(server.getLocalPort()), Duration.ofSeconds(2));
+            } finally {
+                answering.interrupt();
+            }
+        }
+    }
+
+    @Test
     void showsNoSecretThatIsEchoed() throws IOException {
         assertThat(knock("-ERR what is s3cret\r\n", 0))
                 .hasValueSatisfying(it -> assertThat(it.detail()).isEqualTo("ERR what is [redacted]"));

@@ -67,7 +67,7 @@ public final class Advice {
                 .forEach(name -> sentences.add(name + " has no effect in Valkey"));
         if (situation.metadata().annotation(Markers.UNDO_ADOPTION).isPresent()) {
             sentences.add(
-                    "the adoption can be undone only if the cluster is not paused, no pod has been replaced, and the pods of v0.6 all answer and own all slots, and not during a restore or with spec.external");
+                    "the adoption can be undone only if the cluster is not paused, no pod has been replaced, and the old pods all answer and own all slots, and not during a restore or with spec.external");
         }
         sentences.addAll(situation.metadata().faults());
         return sentences.isEmpty()

@@ -52,7 +52,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adopts a running cluster of v0.6. Each call goes as far as it can, and the next one begins at the top:
+ * Adopts a running cluster of Momento's operator, v0.6 to v0.10. Each call goes as far as it can, and the next one begins at the top:
  *
  * <ol>
  *   <li>The old servers learn this operator's users, by the ACL file that they have mounted.
@@ -81,7 +81,7 @@ public record Adoption(
                 return Optional.of(AGAIN);
             }
             if (cluster.deleting() || (old.adopted() && old.replaced() && ChangeGate.isOpen(cluster))) {
-                ActionJournal.failure(key, "remove what v0.6 left", port.finish(cluster))
+                ActionJournal.failure(key, "remove what Momento's operator left", port.finish(cluster))
                         .ifPresent(journal::record);
             } else if (!old.adopted()) {
                 obstacle(cluster, now)
@@ -117,7 +117,7 @@ public record Adoption(
         };
     }
 
-    /** Checks the spec and the TLS Secret before it writes anything, so that the adopted pods are sure to get successors. */
+    /** Checks the spec, the TLS Secret and the size before it writes anything, so that the adopted pods are sure to get successors. */
     private Optional<String> prepare(ClusterDeclaration cluster, AdoptionPort.Found found, Instant now) {
         if (SpecResolver.resolve(cluster, found.catalog(), zoneSpread)
                 instanceof Resolution.Unusable(String sentence)) {
@@ -134,6 +134,13 @@ public record Adoption(
                     tls = Optional.of(new Trust(cluster.host(), files.trusted(), Optional.of(files.proven())));
                 }
             }
+        }
+        SortedMap<NodeName, Integer> counts =
+                valkey.users().orElseThrow().countShardsAs(V06Users.OPERATOR, targets(found, found.password(), tls));
+        Optional<String> shrinks =
+                AdoptedSize.of(cluster, found, counts.values()).obstacle();
+        if (shrinks.isPresent()) {
+            return shrinks;
         }
         if (found.credentials().isEmpty()) {
             return ActionJournal.error(kubernetes
@@ -170,8 +177,16 @@ public record Adoption(
                 .flatMap(told -> told.view().voters().stream())
                 .map(MemberBelief::id)
                 .collect(Collectors.toSet());
-        return ActionJournal.error(
-                port.adopt(cluster, seat(found.running(), server, owners), found.hasServed() || !owners.isEmpty()));
+        // Counted again, because only now all servers have answered.
+        List<Integer> counts = found.running().stream()
+                .map(server)
+                .map(told -> told.view().voters().size())
+                .toList();
+        AdoptedSize size = AdoptedSize.of(cluster, found, counts);
+        boolean formed = found.hasServed() || !owners.isEmpty();
+        return size.obstacle()
+                .or(() -> ActionJournal.error(
+                        port.adopt(cluster, seat(found.running(), server, owners), formed, size.toStore())));
     }
 
     private static boolean isOurs(String line) {

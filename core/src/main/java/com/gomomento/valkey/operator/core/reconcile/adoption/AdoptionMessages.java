@@ -3,7 +3,7 @@ package com.gomomento.valkey.operator.core.reconcile.adoption;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import java.util.Optional;
 
-/** What the status says while a cluster of v0.6 is being adopted. */
+/** What the status says while a cluster of Momento's operator is being adopted. */
 final class AdoptionMessages {
 
     static final String PASSWORDS = "creating the operator's passwords";
@@ -13,16 +13,21 @@ final class AdoptionMessages {
     private AdoptionMessages() {}
 
     static String undoing(Optional<String> error) {
-        return "giving this cluster back to v0.6"
+        return "giving this cluster back to Momento's operator"
                 + error.map(words -> ": " + words).orElse("");
     }
 
     static String waiting(String why) {
-        return "this cluster of v0.6 is not repaired until it is adopted: " + why;
+        return "this cluster of Momento's operator is not repaired until it is adopted: " + why;
     }
 
     static String held(String by) {
         return "remove " + by + " to begin";
+    }
+
+    static String wouldShrink(int owning, String field, int value) {
+        return owning + " shards own slots, but " + field + " is " + value + ", and a scale-in can evict keys; set it to "
+                + owning + ", and lower it after the adoption if you want fewer shards";
     }
 
     static String notAdmitted(NodeName node, Optional<String> error) {

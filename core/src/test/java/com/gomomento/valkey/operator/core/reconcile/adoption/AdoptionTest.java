@@ -14,9 +14,14 @@ import static org.mockito.Mockito.when;
 
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.load.Autoscaling;
+import com.gomomento.valkey.operator.core.load.Measure;
+import com.gomomento.valkey.operator.core.load.Policy;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.model.ServiceOptions;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.Credentials;
@@ -35,6 +40,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.ArgumentCaptor;
 import org.mockito.InOrder;
 
@@ -48,6 +55,9 @@ class AdoptionTest {
     private final UsersPort users = mock(UsersPort.class);
     private final ArgumentCaptor<List<NodeRecord>> members = ArgumentCaptor.captor();
     private Optional<Credentials> credentials = Optional.of(Scene.CREDENTIALS);
+    private Optional<Autoscaling> autoscaling = Optional.empty();
+    private Optional<Integer> desiredShards = Optional.empty();
+    private boolean hasServed;
     private boolean adopted;
     private boolean replaced;
 
@@ -60,7 +70,7 @@ class AdoptionTest {
         when(port.survey(any()))
                 .thenAnswer(_ -> new AdoptionPort.Found(
                         cluster.catalog(),
-                        false,
+                        hasServed,
                         List.copyOf(cluster.scene
                                 .observation()
                                 .kubernetes()
@@ -68,11 +78,14 @@ class AdoptionTest {
                                 .values()),
                         OLD_FILE,
                         SecretText.of("old"),
-                        credentials));
+                        credentials,
+                        autoscaling,
+                        desiredShards));
         when(port.writeUsers(any(), any())).thenReturn(APPLIED);
-        when(port.adopt(any(), any(), anyBoolean())).thenReturn(APPLIED);
+        when(port.adopt(any(), any(), anyBoolean(), any())).thenReturn(APPLIED);
         when(port.finish(any())).thenReturn(APPLIED);
         when(users.loadAs(any(), any())).thenReturn(new TreeMap<>());
+        when(users.countShardsAs(any(), any())).thenReturn(new TreeMap<>());
         when(users.list(any())).thenReturn(new TreeMap<>());
     }
 
@@ -81,7 +94,7 @@ class AdoptionTest {
         cluster.step();
         InOrder order = inOrder(users, port);
         order.verify(users).loadAs(eq("_momento_operator"), any());
-        order.verify(port).adopt(any(), members.capture(), eq(true));
+        order.verify(port).adopt(any(), members.capture(), eq(true), eq(Optional.empty()));
         assertThat(members.getValue()).extracting(NodeRecord::ordinal).containsExactly(0, 1, 2);
         assertThat(cluster.logged()).containsExactly("adopted cluster of v0.6");
         assertThat(cluster.told).as("the planner waits for the next step").isEmpty();
@@ -92,7 +105,7 @@ class AdoptionTest {
         SceneNode stray = cluster.scene.node(0, 1);
         stray.follows = Optional.empty();
         cluster.step();
-        verify(port).adopt(any(), members.capture(), anyBoolean());
+        verify(port).adopt(any(), members.capture(), anyBoolean(), any());
         assertThat(members.getValue())
                 .filteredOn(member -> member.shard().index() == 1)
                 .extracting(NodeRecord::name)
@@ -108,7 +121,7 @@ class AdoptionTest {
         InOrder order = inOrder(port);
         order.verify(port).writeUsers(any(), file.capture());
         order.verify(port).tell(any(), contains(closed.name.value()));
-        verify(port, never()).adopt(any(), any(), anyBoolean());
+        verify(port, never()).adopt(any(), any(), anyBoolean(), any());
         assertThat(file.getValue())
                 .endsWith(OLD_FILE)
                 .contains("user _operator ", "user _replication ")
@@ -116,11 +129,11 @@ class AdoptionTest {
     }
 
     @Test
-    void passwordsAreCreatedBeforeAnyServerIsAsked() {
+    void passwordsAreCreatedBeforeAnyServerIsChanged() {
         credentials = Optional.empty();
         cluster.step();
         assertThat(cluster.executed).containsExactly(new KubernetesAction.CreateCredentials());
-        verifyNoInteractions(users);
+        verify(users, never()).loadAs(any(), any());
     }
 
     @Test
@@ -141,9 +154,124 @@ class AdoptionTest {
         assertWaitsFor("hold-adoption");
     }
 
+    /** Their operator may have been in the middle of a step, in either direction. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4})
+    void theSizeThatTheirAutoscalerHasChosenIsFollowed(int desired) {
+        growTo(3);
+        autoscaleUpTo(4);
+        desiredShards = Optional.of(desired);
+        assertAdoptedWith(desired);
+    }
+
+    @Test
+    void withoutAChosenSizeTheShardsThatOwnSlotsAreTheSize() {
+        growTo(3);
+        cluster.scene.addEmptyShard(3);
+        autoscaleUpTo(9);
+        assertAdoptedWith(3);
+    }
+
+    @Test
+    void aChosenSizeOfZeroIsNone() {
+        growTo(3);
+        autoscaleUpTo(9);
+        desiredShards = Optional.of(0);
+        assertAdoptedWith(3);
+    }
+
+    @Test
+    void aShardWithoutARunningPodStillCounts() {
+        growTo(3);
+        cluster.scene.node(2, 0).recorded = false;
+        autoscaleUpTo(9);
+        assertAdoptedWith(3);
+    }
+
+    @Test
+    void onlyAClusterThatIsStillBeingCreatedGrowsToItsFirstSize() {
+        autoscaleUpTo(9);
+        ClusterDeclaration three = cluster.declaration().withShards(3);
+        assertThat(new AdoptedSize(three, (AdoptionPort.Found) port.survey(three), 2).toStore())
+                .contains(3);
+        hasServed = true;
+        assertThat(new AdoptedSize(three, (AdoptionPort.Found) port.survey(three), 2).toStore())
+                .contains(2);
+    }
+
+    @Test
+    void aScaleOutThatTheSpecAsksForGoesOn() {
+        ClusterDeclaration three = cluster.declaration().withShards(3);
+        assertThat(new AdoptedSize(three, (AdoptionPort.Found) port.survey(three), 1).obstacle())
+                .isEmpty();
+    }
+
+    /** A size in the status counts only with {@code spec.autoscaling}. */
+    @Test
+    void nothingIsWrittenIfSpecShardsWouldRemoveShards() {
+        growTo(3);
+        desiredShards = Optional.of(1);
+        assertWaitsFor("3 shards own slots, but spec.shards is 1, and a scale-in can evict keys; set it to 3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3, 4})
+    void nothingIsWrittenIfMaxShardsWouldRemoveShards(int desired) {
+        growTo(3);
+        autoscaleUpTo(2);
+        desiredShards = Optional.of(desired);
+        assertWaitsFor("spec.autoscaling.maxShards is 2, and a scale-in can evict keys; set it to 3");
+    }
+
+    @Test
+    void aScaleInToMaxShardsThatTheyHadBegunGoesOn() {
+        growTo(3);
+        autoscaleUpTo(2);
+        desiredShards = Optional.of(2);
+        assertAdoptedWith(2);
+    }
+
+    @Test
+    void shardsStayEvenIfTheOldUserCannotCountThem() {
+        growTo(3);
+        when(users.countShardsAs(any(), any())).thenReturn(new TreeMap<>());
+        cluster.step();
+        verify(port).tell(any(), contains("3 shards own slots"));
+        verify(port, never()).adopt(any(), any(), anyBoolean(), any());
+    }
+
+    /** {@code spec.shards} stays 1. */
+    private void growTo(int shards) {
+        hasServed = true;
+        cluster.scene.node(0, 0).slots = SlotSet.share(0, shards);
+        for (int shard = 1; shard < shards; shard++) {
+            SceneNode primary = cluster.scene.addEmptyShard(shard);
+            primary.slots = SlotSet.share(shard, shards);
+            primary.epoch = shard + 1L;
+        }
+        when(users.countShardsAs(eq("_momento_operator"), any()))
+                .thenReturn(new TreeMap<>(
+                        Map.of(cluster.scene.node(0, 0).name, shards, cluster.scene.node(0, 1).name, 0)));
+    }
+
+    private void autoscaleUpTo(int maxShards) {
+        autoscaling = Optional.of(new Autoscaling(
+                1,
+                maxShards,
+                Policy.Thresholds.of(Map.of(Measure.MEMORY, 80), Map.of()),
+                Autoscaling.Timing.THRESHOLD_OUT,
+                Autoscaling.Timing.THRESHOLD_IN,
+                false));
+    }
+
+    private void assertAdoptedWith(int size) {
+        cluster.step();
+        verify(port).adopt(any(), any(), eq(true), eq(Optional.of(size)));
+    }
+
     @Test
     void aRefusedAdoptionIsShownAndNotLoggedAsDone() {
-        when(port.adopt(any(), any(), anyBoolean())).thenReturn(new ActionResult.Rejected("forbidden"));
+        when(port.adopt(any(), any(), anyBoolean(), any())).thenReturn(new ActionResult.Rejected("forbidden"));
         cluster.step();
         verify(port).tell(any(), contains("forbidden"));
         assertThat(cluster.logged()).isEmpty();
@@ -198,7 +326,7 @@ class AdoptionTest {
         cluster.step();
         verify(port).tell(any(), contains(words));
         verify(port, never()).writeUsers(any(), any());
-        verifyNoInteractions(users);
+        verify(users, never()).loadAs(any(), any());
         assertThat(cluster.executed).isEmpty();
     }
 }

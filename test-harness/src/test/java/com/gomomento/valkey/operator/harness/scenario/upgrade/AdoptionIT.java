@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.harness.scenario.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.access.TlsFiles;
+import com.gomomento.valkey.operator.core.reconcile.LoadLoop;
 import com.gomomento.valkey.operator.harness.scenario.AuditLog;
 import com.gomomento.valkey.operator.harness.scenario.Authority;
 import com.gomomento.valkey.operator.harness.scenario.Canaries;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster of v0.6 with TLS and users, in the midst of a scale-out and of a roll, and with a member whose pod is gone. */
+/** Made-up clusters of Momento's operator with TLS and users, and with a member whose pod is gone. */
 @ScenarioTest
 @LeavesOperatorAlone
 class AdoptionIT {
@@ -44,6 +45,7 @@ class AdoptionIT {
     private static final String UNDO = "valkey.gomomento.com/undo-adoption";
     private static final List<String> OLD = List.of("shop-0000a", "shop-0000b", "shop-0000c", "shop-0000d");
 
+    /** The cluster is in the midst of a scale-out and of a roll. */
     @Test
     @Timeout(value = 8, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void isRolledInPlaceAtTheHourThatItsTeamChooses(Scenario scenario, @TempDir Path folder) throws Exception {
@@ -90,20 +92,80 @@ class AdoptionIT {
         awaitCleanup(scenario);
     }
 
+    /** The autoscaler of v0.9 has added a shard, and {@code spec.shards} is still the first size. */
+    @Test
+    @Timeout(value = 8, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void keepsTheSizeToWhichItHasGrown(Scenario scenario, @TempDir Path folder) throws Exception {
+        Door door = door(scenario, folder);
+        Kubectl kubectl = scenario.bench().kubectl();
+        String namespace = scenario.namespace();
+        Map<String, Object> spec = new HashMap<>(Manifests.cluster(scenario.plainConfig(), 1, 0));
+        spec.put(
+                "autoscaling",
+                Map.of(
+                        "minShards", 1,
+                        "maxShards", 1,
+                        "scaleOut", Map.of("memoryPercent", 90),
+                        "scaleIn", Map.of("memoryPercent", 10),
+                        "scaleInWindowSeconds", 900));
+        ValkeyClusterHandle cluster = start(scenario, door, spec, OLD.subList(0, 2));
+        List<String> ips = cluster.addresses();
+        try (RespConnection first = RespConnection.open(ips.getFirst(), door, LIMIT);
+                RespConnection second = RespConnection.open(ips.getLast(), door, LIMIT)) {
+            first.call("CLUSTER", "ADDSLOTSRANGE", "0", "8191");
+            second.call("CLUSTER", "ADDSLOTSRANGE", "8192", "16383");
+            first.call("CLUSTER", "MEET", ips.getLast(), "6379");
+        }
+        awaitCoverage(cluster);
+        Canaries canaries = cluster.writeCanaries();
+
+        // While maxShards would remove a shard, neither the adoption nor the autoscaler changes anything.
+        kubectl.run("-n", namespace, "annotate", "valkeycluster/shop", HOLD + "-");
+        cluster.awaitMessage("2 shards own slots, but spec.autoscaling.maxShards is 1", LIMIT);
+        Patience.pause(LoadLoop.EVERY);
+        assertThat(field(scenario, "{.status.autoscaling}")).isBlank();
+        assertThat(scenario.requests())
+                .filteredOn(request -> request.isWrite() && request.namespace().equals(namespace))
+                .allMatch(request -> request.resource().equals("valkeyclusters/status"));
+
+        kubectl.run(
+                "-n",
+                namespace,
+                "patch",
+                "valkeycluster/shop",
+                "--subresource=status",
+                "--type=merge",
+                "--patch={\"status\":{\"autoscaling\":{\"desiredShards\":2}}}");
+        try (Writer writer = cluster.startWriter()) {
+            cluster.patch(Map.of("autoscaling", Map.of("maxShards", 3)));
+            scenario.check(cluster).settled(LIMIT);
+            writer.stop();
+            writer.assertNothingLost();
+        }
+
+        canaries.assertAll();
+        assertThat(cluster.podNames()).hasSize(2).doesNotContainAnyElementsOf(OLD);
+        assertThat(cluster.ask().firstEntry().getValue().owners()).containsOnlyKeys(0, 8192);
+        assertThat(cluster.events()).noneMatch(event -> event.startsWith("ScaleIn") || event.startsWith("ScaleOut"));
+        assertThat(field(scenario, "{.spec.shards} {.status.autoscaling.desiredShards}"))
+                .isEqualTo("1 2");
+        assertThat(field(scenario, "{.spec.autoscaling.scaleOut.memoryPercent} {.spec.autoscaling.scaleIn.memoryPercent}"))
+                .isEqualTo("90 10");
+        awaitCleanup(scenario);
+    }
+
+    private static String field(Scenario scenario, String path) {
+        return scenario.bench()
+                .kubectl()
+                .run("-n", scenario.namespace(), "get", "valkeycluster/shop", "-o", "jsonpath=" + path)
+                .strip();
+    }
+
     private static void awaitCleanup(Scenario scenario) {
         Patience.until(
                 LIMIT,
                 "the finalizer to go",
-                () -> scenario.bench()
-                        .kubectl()
-                        .run(
-                                "-n",
-                                scenario.namespace(),
-                                "get",
-                                "valkeycluster/shop",
-                                "-o",
-                                "jsonpath={.metadata.finalizers}")
-                        .isBlank());
+                () -> field(scenario, "{.metadata.finalizers}").isBlank());
         assertThat(Leftovers.of(scenario)).doesNotContain("configmap/shop-acl", "secret/shop-operator-auth");
     }
 
@@ -138,13 +200,13 @@ class AdoptionIT {
         }
     }
 
-    /** The last member owns all slots. The first {@code empty} ones are primaries without any, and the others are replicas. */
-    private static ValkeyClusterHandle make(Scenario scenario, Door door, List<String> members, int empty)
+    /** Creates a held cluster, whose servers do not know each other yet. */
+    private static ValkeyClusterHandle start(Scenario scenario, Door door, Map<String, Object> size, List<String> members)
             throws IOException {
         scenario.bench()
                 .kubectl()
                 .run("label", "namespace", scenario.namespace(), "pod-security.kubernetes.io/enforce-");
-        Map<String, Object> spec = new HashMap<>(Manifests.cluster(scenario.plainConfig(), 2, 1));
+        Map<String, Object> spec = new HashMap<>(size);
         spec.putAll(
                 Map.of("tls", Map.of("secretRef", "shop-tls"), "acl", List.of(door.binding(scenario.fullRole(), "*"))));
         GenericKubernetesResource wish = Manifests.object(ValkeyKind.CLUSTER, scenario.namespace(), "shop", spec);
@@ -158,7 +220,20 @@ class AdoptionIT {
         }
         ValkeyClusterHandle cluster = scenario.handle("shop").through(door);
         Patience.until(LIMIT, "the old servers", () -> cluster.ask().size() == members.size());
+        return cluster;
+    }
 
+    private static void awaitCoverage(ValkeyClusterHandle cluster) {
+        Patience.untilNone(
+                LIMIT,
+                "the old cluster to serve",
+                () -> CommonChecks.coverage(List.copyOf(cluster.ask().values())));
+    }
+
+    /** The last member owns all slots. The first {@code empty} ones are primaries without any, and the others are replicas. */
+    private static ValkeyClusterHandle make(Scenario scenario, Door door, List<String> members, int empty)
+            throws IOException {
+        ValkeyClusterHandle cluster = start(scenario, door, Manifests.cluster(scenario.plainConfig(), 2, 1), members);
         List<String> ips = cluster.addresses();
         try (RespConnection primary = RespConnection.open(ips.getLast(), door, LIMIT)) {
             primary.call("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
@@ -166,10 +241,7 @@ class AdoptionIT {
                 primary.call("CLUSTER", "MEET", ip, "6379");
             }
         }
-        Patience.untilNone(
-                LIMIT,
-                "the old cluster to serve",
-                () -> CommonChecks.coverage(List.copyOf(cluster.ask().values())));
+        awaitCoverage(cluster);
         for (String ip : ips.subList(empty, ips.size() - 1)) {
             try (RespConnection replica = RespConnection.open(ip, door, LIMIT)) {
                 replica.call(

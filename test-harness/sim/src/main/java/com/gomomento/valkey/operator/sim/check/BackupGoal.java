@@ -106,7 +106,7 @@ public final class BackupGoal {
         return truth.served(cluster.uid()).equals(SlotSet.ALL)
                 && processes.stream()
                         .filter(primary -> !primary.server().serves().isEmpty()
-                                && primary.shard().index() < spec.shards())
+                                && primary.shard().index() < cluster.cluster().shards())
                         .allMatch(primary -> processes.stream()
                                         .filter(replica -> replica.server().inSyncWith(primary.server()))
                                         .count()

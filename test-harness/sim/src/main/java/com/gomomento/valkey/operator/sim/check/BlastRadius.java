@@ -96,7 +96,7 @@ public final class BlastRadius extends Invariant {
                 .values()
                 .removeIf(disruption -> truth().cluster(clusterUid)
                         .filter(cluster ->
-                                disruption.shard() < cluster.cluster().spec().shards())
+                                disruption.shard() < cluster.cluster().shards())
                         .isEmpty()));
     }
 
@@ -154,7 +154,7 @@ public final class BlastRadius extends Invariant {
         if (cluster.isEmpty()
                 || cluster.get().cluster().formedAt().isEmpty()
                 || idle(process)
-                || process.shard().index() >= cluster.get().cluster().spec().shards()
+                || process.shard().index() >= cluster.get().cluster().shards()
                 || (handover.isEmpty() && surplus(cluster.get(), process))) {
             return;
         }
@@ -167,7 +167,7 @@ public final class BlastRadius extends Invariant {
                 .map(Map.Entry::getValue)
                 .filter(earlier -> now - earlier.atMillis() < RECENT_MILLIS)
                 .filter(earlier -> earlier.shard() != process.shard().index()
-                        && earlier.shard() < cluster.get().cluster().spec().shards())
+                        && earlier.shard() < cluster.get().cluster().shards())
                 .filter(earlier -> handsOver(earlier) || !settled(process.clusterUid(), earlier))
                 .findFirst();
         check(

@@ -117,11 +117,11 @@ public final class Goal {
         if (said.observedGeneration() != content.generation()) {
             return Optional.of("its status reports generation " + said.observedGeneration());
         }
-        int members = content.spec().shards() * (1 + content.spec().replicasPerShard());
+        int members = content.shards() * (1 + content.spec().replicasPerShard());
         boolean truthful = said.nodes().size() == members
                 && said.readyNodes() == members
                 && said.desiredNodes() == members
-                && said.shards() == content.spec().shards()
+                && said.shards() == content.shards()
                 && said.slotsAssigned() == SlotSet.COUNT
                 && said.message().isEmpty();
         return truthful ? Optional.empty() : Optional.of("its status is Active, but its details are wrong: " + said);
@@ -159,12 +159,12 @@ public final class Goal {
                 return Optional.of("pod " + pod.key().name() + " is not ready");
             }
         }
-        for (int shard = 0; shard < spec.shards(); shard++) {
+        for (int shard = 0; shard < cluster.cluster().shards(); shard++) {
             if (perShard.getOrDefault(shard, 0) != 1 + spec.replicasPerShard()) {
                 return Optional.of("the numbers of members per shard are " + perShard);
             }
         }
-        return perShard.size() == spec.shards()
+        return perShard.size() == cluster.cluster().shards()
                 ? Optional.empty()
                 : Optional.of("the numbers of members per shard are " + perShard);
     }

@@ -93,7 +93,7 @@ public final class HonestStatus extends Invariant implements Goal.Witness {
     /** Identifies a spec. Leaves out {@code paused}, because pausing doesn't change which members are wanted. */
     private static String key(Stored cluster) {
         Content.Spec spec = cluster.cluster().spec();
-        return cluster.uid() + "/" + spec.config() + "/" + spec.shards() + "/" + spec.replicasPerShard() + "/"
+        return cluster.uid() + "/" + spec.config() + "/" + cluster.cluster().shards() + "/" + spec.replicasPerShard() + "/"
                 + spec.podAnnotations();
     }
 

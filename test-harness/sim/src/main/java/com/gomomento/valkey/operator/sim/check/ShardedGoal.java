@@ -64,7 +64,7 @@ final class ShardedGoal {
 
     private static Optional<String> shards(
             Stored cluster, List<Roster.Instance> processes, Map<Integer, Roster.Instance> primaries) {
-        int shards = cluster.cluster().spec().shards();
+        int shards = cluster.cluster().shards();
         if (primaries.size() != shards) {
             return Optional.of("shards with a primary are " + primaries.keySet());
         }

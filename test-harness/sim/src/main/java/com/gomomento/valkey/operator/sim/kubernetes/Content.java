@@ -7,6 +7,8 @@ import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
+import com.gomomento.valkey.operator.core.load.Autoscaling;
+import com.gomomento.valkey.operator.core.load.Scale;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -38,13 +40,31 @@ public sealed interface Content {
      * @param generation number of different specs so far, from 1
      * @param formedAt {@code status.formedAt}
      * @param status the rest of the status, once it was published
+     * @param scale {@code status.autoscaling}
      */
-    record Cluster(Spec spec, long generation, Optional<Instant> formedAt, Optional<ClusterStatus> status)
+    record Cluster(
+            Spec spec,
+            long generation,
+            Optional<Instant> formedAt,
+            Optional<ClusterStatus> status,
+            Optional<Scale> scale)
             implements Content {
+
+        /** Creates a ValkeyCluster without {@code status.autoscaling}. */
+        public Cluster(Spec spec, long generation, Optional<Instant> formedAt, Optional<ClusterStatus> status) {
+            this(spec, generation, formedAt, status, Optional.empty());
+        }
 
         /** Creates a ValkeyCluster from a {@link Wish}. */
         public Cluster(Wish wish, long generation, Optional<Instant> formedAt, Optional<ClusterStatus> status) {
             this(wish.spec(), generation, formedAt, status);
+        }
+
+        /** Returns the number of shards in force. With autoscaling, {@code spec.shards} is only the first one. */
+        public int shards() {
+            return spec.autoscaling()
+                    .map(bounds -> bounds.inForce(spec.shards(), scale))
+                    .orElse(spec.shards());
         }
 
         /** Returns the spec as a {@link Wish}. */
@@ -60,15 +80,19 @@ public sealed interface Content {
 
         /** Returns a copy with another spec. A different spec gets a new generation. */
         public Cluster withSpec(Spec other) {
-            return other.equals(spec) ? this : new Cluster(other, generation + 1, formedAt, status);
+            return other.equals(spec) ? this : new Cluster(other, generation + 1, formedAt, status, scale);
         }
 
         Cluster withStatus(ClusterStatus other) {
-            return new Cluster(spec, generation, formedAt, Optional.of(other));
+            return new Cluster(spec, generation, formedAt, Optional.of(other), scale);
         }
 
         Cluster withFormedAt(Instant at) {
-            return new Cluster(spec, generation, Optional.of(at), status);
+            return new Cluster(spec, generation, Optional.of(at), status, scale);
+        }
+
+        Cluster withScale(Optional<Scale> other) {
+            return new Cluster(spec, generation, formedAt, status, other);
         }
     }
 
@@ -82,6 +106,7 @@ public sealed interface Content {
      * @param paused {@code spec.paused}
      * @param reach {@code spec.mode}, {@code spec.service} and {@code spec.external}
      * @param data {@code spec.backup} and {@code spec.bootstrap}
+     * @param autoscaling {@code spec.autoscaling}
      */
     record Spec(
             String config,
@@ -90,7 +115,20 @@ public sealed interface Content {
             SortedMap<String, String> podAnnotations,
             boolean paused,
             Reach reach,
-            DataSpec data) {
+            DataSpec data,
+            Optional<Autoscaling> autoscaling) {
+
+        /** Creates the spec of a cluster without autoscaling. */
+        public Spec(
+                String config,
+                int shards,
+                int replicasPerShard,
+                SortedMap<String, String> podAnnotations,
+                boolean paused,
+                Reach reach,
+                DataSpec data) {
+            this(config, shards, replicasPerShard, podAnnotations, paused, reach, data, Optional.empty());
+        }
 
         /** Creates the spec of a cluster that begins empty, and has no backups. */
         public Spec(
@@ -120,12 +158,17 @@ public sealed interface Content {
 
         /** Returns a copy with another mode and other Services. */
         public Spec with(Reach other) {
-            return new Spec(config, shards, replicasPerShard, podAnnotations, paused, other, data);
+            return new Spec(config, shards, replicasPerShard, podAnnotations, paused, other, data, autoscaling);
         }
 
         /** Returns a copy with other backups and other first data. */
         public Spec with(DataSpec other) {
-            return new Spec(config, shards, replicasPerShard, podAnnotations, paused, reach, other);
+            return new Spec(config, shards, replicasPerShard, podAnnotations, paused, reach, other, autoscaling);
+        }
+
+        /** Returns a copy with another {@code spec.shards} and another {@code spec.autoscaling}. */
+        public Spec sized(int otherShards, Optional<Autoscaling> other) {
+            return new Spec(config, otherShards, replicasPerShard, podAnnotations, paused, reach, data, other);
         }
 
         /** Returns {@code spec.acl}. Users who open a cluster to the outside add a user in the same edit, and remove both together. */

@@ -10,7 +10,7 @@ final class PodQuota {
     private final ApiServer api;
     private final Timeline timeline;
 
-    /** The largest size that each cluster has had in its spec, by name. Users raise the quota when they scale, and never lower it. */
+    /** The largest size that each cluster has had in force, by name. Users raise the quota when they scale, and never lower it. */
     private final Map<String, Size> sizes = new TreeMap<>();
 
     private long limit = Long.MAX_VALUE;
@@ -35,7 +35,7 @@ final class PodQuota {
         tight = true;
         api.listen(change -> {
             if (change.object().content() instanceof Content.Cluster cluster) {
-                Size size = new Size(cluster.spec().shards(), cluster.spec().replicasPerShard());
+                Size size = new Size(cluster.shards(), cluster.spec().replicasPerShard());
                 sizes.merge(change.object().key().name(), size, Size::max);
             }
         });

@@ -29,6 +29,7 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Gone;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
+import com.gomomento.valkey.operator.core.port.LoadPort;
 import com.gomomento.valkey.operator.core.port.ObjectPort;
 import com.gomomento.valkey.operator.core.port.PasswordPort;
 import com.gomomento.valkey.operator.core.port.RolloutPort;
@@ -247,6 +248,11 @@ public final class SimKubernetesPort implements KubernetesPort {
         return mirror.watches(Kind.CLAIM) ? Optional.of(volumes) : Optional.empty();
     }
 
+    /** Returns the port for utilization and autoscaling. */
+    public LoadPort load() {
+        return new SimLoadPort(this, client, mirror);
+    }
+
     private Present present(ClusterKey key, Stored cluster) {
         String uid = cluster.uid();
         SortedMap<NodeName, NodeRecord> records = new TreeMap<>();
@@ -368,7 +374,7 @@ public final class SimKubernetesPort implements KubernetesPort {
                         key,
                         cluster.uid(),
                         content.spec().config(),
-                        content.spec().shards(),
+                        content.shards(),
                         content.spec().replicasPerShard())
                 .generation(content.generation())
                 .deleting(cluster.terminating())

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DefaultConfig;
 import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.load.Scale;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ClusterState;
@@ -90,7 +91,7 @@ final class SimObjectPort implements ObjectPort {
         ClusterDeclaration declaration = present.declaration().withAuthentication(restores.authentication(cluster));
         ObjectView view = new ObjectView(
                 cluster.createdAt(),
-                Optional.empty(),
+                cluster.cluster().spec().autoscaling(),
                 config(key, cluster).map(object -> new ObjectView.Config(ref(object), note(object))),
                 mirror
                         .get(ObjectKey.budget(key))
@@ -126,11 +127,12 @@ final class SimObjectPort implements ObjectPort {
                 spec.podAnnotations(),
                 spec.paused(),
                 spec.reach(),
-                spec.data());
+                spec.data(),
+                spec.autoscaling());
         return cluster.at(
                 cluster.version(),
                 cluster.deadline(),
-                new Content.Cluster(read, content.generation(), content.formedAt(), content.status()));
+                new Content.Cluster(read, content.generation(), content.formedAt(), content.status(), content.scale()));
     }
 
     private Catalog withDefault(Catalog catalog, Stored cluster) {
@@ -235,15 +237,19 @@ final class SimObjectPort implements ObjectPort {
                 writer.deleteUnchanged(
                         key(cluster, object), object.uid(), Long.parseLong(object.version()), GRACE_SECONDS);
             case ObjectAction.Resume _ when cluster.cluster().formedAt().isPresent() -> new ActionResult.AlreadyDone();
-            case ObjectAction.Resume _ ->
-                writer.mergeUnchanged(
-                        cluster.key(),
-                        cluster.version(),
-                        _ -> cluster.cluster()
-                                .withFormedAt(client.timeline().now())
-                                .withStatus(ClusterStatus.builder(ClusterState.UPDATING, 0)
-                                        .build()));
+            case ObjectAction.Resume resume ->
+                writer.mergeUnchanged(cluster.key(), cluster.version(), _ -> resumed(cluster.cluster(), resume));
         };
+    }
+
+    private Content.Cluster resumed(Content.Cluster cluster, ObjectAction.Resume resume) {
+        Content.Cluster sized = cluster.withScale(resume.shards()
+                .map(shards -> new Scale(shards, cluster.scale().flatMap(Scale::lastScaleTime)))
+                .or(cluster::scale));
+        return resume.served()
+                ? sized.withFormedAt(client.timeline().now())
+                        .withStatus(ClusterStatus.builder(ClusterState.UPDATING, 0).build())
+                : sized;
     }
 
     private static ObjectKey key(Stored cluster, ObjectRef object) {

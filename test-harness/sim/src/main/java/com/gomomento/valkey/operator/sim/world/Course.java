@@ -159,7 +159,7 @@ public final class Course {
                     .or(() -> world.volumes().flatMap(Volumes::firstGap))
                     .or(() -> world.backups().flatMap(Backups::firstGap));
             if (gap.isEmpty()) {
-                if (world.timeline().nowMillis() - since >= SETTLED_MILLIS) {
+                if (world.timeline().nowMillis() - since >= settledMillis()) {
                     return since;
                 }
                 continue;
@@ -176,6 +176,11 @@ public final class Course {
                                 + gap.get());
             }
         }
+    }
+
+    /** An autoscaler begins to judge a cluster only when it matches its size, and may then choose another one. */
+    private long settledMillis() {
+        return SETTLED_MILLIS + (world.loads().isPresent() ? Loads.DECIDED_MILLIS : 0);
     }
 
     /** From tier 2 on, a cluster may wait for a command that its status names. The user runs it, to see that it is the right one. */

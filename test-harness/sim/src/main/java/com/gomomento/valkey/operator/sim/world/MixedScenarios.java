@@ -90,7 +90,10 @@ final class MixedScenarios {
                 plain.machines(),
                 clusters,
                 happenings,
-                HEAL_MILLIS);
+                HEAL_MILLIS,
+                Optional.empty(),
+                MemoryPlan.EMPTY,
+                Trait.ofMixed(plain.seed()));
         return features.contains(Feature.FULL_SERVERS)
                 ? Scenarios.fill(scenario, diceOf(Feature.FULL_SERVERS))
                 : scenario;

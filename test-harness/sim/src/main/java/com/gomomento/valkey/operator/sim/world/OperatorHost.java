@@ -1,10 +1,12 @@
 package com.gomomento.valkey.operator.sim.world;
 
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.LeasePort;
 import com.gomomento.valkey.operator.core.reconcile.Leadership;
+import com.gomomento.valkey.operator.core.reconcile.LoadLoop;
 import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop;
 import com.gomomento.valkey.operator.core.reconcile.RolloutLoop;
 import com.gomomento.valkey.operator.sim.Dice;
@@ -120,7 +122,7 @@ final class OperatorHost {
                     countWrite();
                 });
         SimValkeyPort valkey = new SimValkeyPort(
-                network, timeline, dice.split(), life, commandWeather, program.guard(), counting(hooks.commands()));
+                network, timeline, dice.split(), life, commandWeather, program.guard(), world.loads(), counting(hooks.commands()));
         ReconcileLoop loop =
                 new ReconcileLoop(kubernetes, valkey, hooks.journal(), api.zoneSpread(), program.planning());
         operator = Optional.of(new SimOperator(timeline, life, loop, lateMillis));
@@ -130,6 +132,11 @@ final class OperatorHost {
         if (api.sharedChanges().isPresent()) {
             follow(new RolloutLoop(kubernetes, hooks.journal(), operator.orElseThrow()::wake), life);
         }
+        world.loads().ifPresent(loads -> {
+            for (ClusterKey key : loads.clusters()) {
+                sample(key, new LoadLoop(key, kubernetes.load(), valkey, hooks.journal()), life);
+            }
+        });
     }
 
     private void share(SimLease lease, ReconcileLoop loop, Mirror watched) {
@@ -161,6 +168,18 @@ final class OperatorHost {
                     rollouts.step(timeline.now());
                 }
                 follow(rollouts, process);
+            }
+        });
+    }
+
+    private void sample(ClusterKey key, LoadLoop load, Life process) {
+        timeline.after(Loads.ROUND_MILLIS, () -> {
+            if (!process.ended()) {
+                if (leads() && operator.orElseThrow().pausedForMillis() == 0) {
+                    world.loads().orElseThrow().rules().roundBegins(name, key);
+                    operator.orElseThrow().sample(load);
+                }
+                sample(key, load, process);
             }
         });
     }

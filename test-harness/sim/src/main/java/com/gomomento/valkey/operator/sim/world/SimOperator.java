@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.reconcile.LoadLoop;
 import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop;
 import com.gomomento.valkey.operator.core.reconcile.Rest;
 import com.gomomento.valkey.operator.core.reconcile.RestPace;
@@ -33,6 +34,7 @@ final class SimOperator {
     private final long lateMillis;
     private long writes;
     private long pausedUntilMillis;
+    private int rounds;
     private final SortedMap<ClusterKey, Runner> runners = new TreeMap<>();
 
     /** A step that follows idle ones may be up to {@code lateMillis} after the last, though that has asked for an earlier one. */
@@ -75,6 +77,17 @@ final class SimOperator {
         }
     }
 
+    /** Runs one round of samples. It counts as a step while it is under way. */
+    void sample(LoadLoop load) {
+        rounds++;
+        try {
+            load.step(timeline.now());
+        } catch (Life.Ended _) {
+            // It has crashed meanwhile.
+        }
+        rounds--;
+    }
+
     long pausedForMillis() {
         return Math.max(0, pausedUntilMillis - timeline.nowMillis());
     }
@@ -83,7 +96,7 @@ final class SimOperator {
     long steps() {
         return life.ended()
                 ? 0
-                : runners.values().stream().filter(runner -> runner.stepping).count();
+                : rounds + runners.values().stream().filter(runner -> runner.stepping).count();
     }
 
     private final class Runner {

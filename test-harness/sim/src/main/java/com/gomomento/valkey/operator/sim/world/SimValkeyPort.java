@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
+import com.gomomento.valkey.operator.core.observe.LoadSample;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.plan.Guards;
@@ -48,6 +49,7 @@ final class SimValkeyPort implements ValkeyPort {
     private final Life life;
     private final CommandWeather weather;
     private final Program.Guard guard;
+    private final Optional<Loads> loads;
     private final CommandRunner commands;
     private final CommandRunner elections;
     private final SimFailoverPort failovers;
@@ -61,6 +63,7 @@ final class SimValkeyPort implements ValkeyPort {
             Life life,
             CommandWeather weather,
             Program.Guard guard,
+            Optional<Loads> loads,
             CommandListener listener) {
         this.network = network;
         this.timeline = timeline;
@@ -68,6 +71,7 @@ final class SimValkeyPort implements ValkeyPort {
         this.life = life;
         this.weather = weather;
         this.guard = guard;
+        this.loads = loads;
         this.commands = new CommandRunner(network, listener, this::exchange, Server.Failover.TAKEOVER);
         this.elections = new CommandRunner(network, listener, this::exchange, Server.Failover.FORCE);
         this.users = new SimUsersPort(this, listener);
@@ -102,6 +106,19 @@ final class SimValkeyPort implements ValkeyPort {
             return new ActionResult.AlreadyDone();
         }
         return client.get().killScript() ? new ActionResult.Applied() : new ActionResult.Rejected("UNKILLABLE");
+    }
+
+    /** Takes no time, because a step that is under way would stand still meanwhile. The real sampler has its own thread. */
+    @Override
+    public SortedMap<NodeName, LoadSample> sample(List<Target> targets) {
+        SortedMap<NodeName, LoadSample> samples = new TreeMap<>();
+        for (Target target : targets) {
+            reach(target)
+                    .filter(_ -> !weather.loses(dice))
+                    .ifPresent(server ->
+                            samples.put(target.name(), loads.orElseThrow().sample(server)));
+        }
+        return samples;
     }
 
     ActionResult elect(Target replica, ValkeyAction.Failover takeover) {

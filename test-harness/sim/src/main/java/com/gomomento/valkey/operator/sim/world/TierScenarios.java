@@ -148,6 +148,9 @@ final class TierScenarios {
         addSometimes(traits, Trait.TRIALS, features.contains(Feature.VOLUMES) ? 500 : 0);
         addSometimes(traits, Trait.TRIALS_FAIL, traits.contains(Trait.TRIALS) ? 500 : 0);
         Trait.OF_SEED.stream().filter(mixed::has).forEach(traits::add);
+        if (mixed.has(Trait.AUTOSCALING)) {
+            traits.add(Trait.AUTOSCALING);
+        }
         switch (tier) {
             case ONE -> traits.add(Trait.AT_MOST_TIER_1);
             case TWO -> traits.add(Trait.AT_MOST_TIER_2);

@@ -41,7 +41,9 @@ public enum Trait {
     /** Users write and drop {@code authentication} and {@code password}. In other worlds, a cluster without a password has {@code authentication: None}. */
     SHORT_MANIFEST,
     /** Servers have limits for their clients, which leak connections and run endless scripts. In other worlds, servers don't know those directives. */
-    RUDE_CLIENTS;
+    RUDE_CLIENTS,
+    /** Sharded clusters have load, and users turn either policy of autoscaling on and off. In other worlds, operators take no samples. */
+    AUTOSCALING;
 
     /** The traits that every kind of world takes from its seed. */
     static final Set<Trait> OF_SEED =
@@ -91,6 +93,15 @@ public enum Trait {
         }
         if (seed >= 10_600_000 && seed % 23 < 11) {
             traits.add(RUDE_CLIENTS);
+        }
+        return traits;
+    }
+
+    /** Returns the traits of a mixed world, which the worlds of a tier take over. */
+    static Set<Trait> ofMixed(long seed) {
+        Set<Trait> traits = of(seed);
+        if (seed >= 11_000_000 && seed % 29 < 10) {
+            traits.add(AUTOSCALING);
         }
         return traits;
     }

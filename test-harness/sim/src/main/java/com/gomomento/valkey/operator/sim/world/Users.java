@@ -145,12 +145,12 @@ final class Users {
     }
 
     /** Returns how many shards the data needs. A cache that evicts has filled all that there are. */
-    private int leastShards(ClusterPlan plan, Stored cluster) {
+    int leastShards(ClusterPlan plan, Stored cluster) {
         MemoryPlan memory = world.scenario().memory();
         if (!memory.isFull()) {
             return 1;
         }
-        return memory.evicts() ? cluster.cluster().spec().shards() : plan.shards();
+        return memory.evicts() ? cluster.cluster().shards() : plan.shards();
     }
 
     private static int shards(Dice dice) {
@@ -234,7 +234,8 @@ final class Users {
         world.trace().tell("user", "wishes for " + cluster.key().name() + ": " + what);
         world.api().change(cluster.key(), cluster.uid(), content -> {
             Content.Cluster now = (Content.Cluster) content;
-            return now.withSpec(how.apply(now.spec())
+            Content.Spec changed = how.apply(now.spec());
+            return now.withSpec(changed.sized(changed.shards(), now.spec().autoscaling())
                     .with(now.spec().reach())
                     .with(now.spec().data()));
         });

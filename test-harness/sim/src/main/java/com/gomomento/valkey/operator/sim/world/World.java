@@ -61,6 +61,7 @@ final class World {
     private final Optional<Backups> backups;
     private final Optional<Volumes> volumes;
     private final Optional<SimLease> lease;
+    private final Optional<Loads> loads;
     private final OneObjectUsers owners = new OneObjectUsers(this);
     private boolean calm;
     private List<Sidecar> sidecars = List.of();
@@ -132,6 +133,7 @@ final class World {
             invariants.add(new FewAtATime(
                     truth, api.installRollouts(RolloutScenarios.orders(scenario)), scenario.operators()));
         }
+        this.loads = scenario.has(Trait.AUTOSCALING) ? Optional.of(new Loads(this)) : Optional.empty();
         this.activity = new OperatorActivity(this);
         for (int i = 1; i <= scenario.operators(); i++) {
             addOperator(scenario.operators() == 1 ? "operator" : "operator-" + i);
@@ -232,6 +234,10 @@ final class World {
         return volumes;
     }
 
+    Optional<Loads> loads() {
+        return loads;
+    }
+
     OneObjectUsers owners() {
         return owners;
     }
@@ -265,6 +271,7 @@ final class World {
         backups.ifPresent(present -> present.users().begin());
         owners.begin();
         new RudeClients(this).begin();
+        loads.ifPresent(Loads::begin);
         if (scenario.has(Trait.MIRROR_POLICY)) {
             timeline.after(new Dice(scenario.seed()).between(5_000, 20_000), api.admission()::mirrorImages);
         }

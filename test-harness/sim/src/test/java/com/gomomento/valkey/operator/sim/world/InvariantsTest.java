@@ -103,7 +103,7 @@ class InvariantsTest {
                                 Scenarios.drawBackups(1),
                                 Scenarios.drawVolumes(1),
                                 Scenarios.drawRollouts(1),
-                                Scenarios.read("seed=1 heal=0 LEASE SHORT_MANIFEST cluster=cache"))
+                                Scenarios.read("seed=1 heal=0 LEASE SHORT_MANIFEST AUTOSCALING cluster=cache"))
                         .flatMap(scenario -> new World(scenario, false).invariants().looks().keySet().stream())
                         .distinct()
                         .toList());

@@ -181,7 +181,8 @@ public final class Autoscaler {
         boolean out = metric.shards() > shards;
         int forData = Math.min(
                 shards,
-                TargetMetric.of(Measure.MEMORY, 100, loads, ShardLoad::memoryPercent).shards());
+                TargetMetric.of(Measure.MEMORY, 100, loads, ShardLoad::memoryPercent)
+                        .shards());
         int possible = spec.bounded(Math.max(metric.shards(), forData));
         Optional<Hold> obstacle =
                 unsettled.map(clause -> new Hold(Cause.UNSETTLED, clause)).or(() -> limit(spec, out, shards, possible));

@@ -15,12 +15,7 @@ import java.util.Optional;
  * @param scaleInDisabled true if load never removes a shard
  */
 public record Autoscaling(
-        int minShards,
-        int maxShards,
-        Policy policy,
-        Timing scaleOut,
-        Timing scaleIn,
-        boolean scaleInDisabled) {
+        int minShards, int maxShards, Policy policy, Timing scaleOut, Timing scaleIn, boolean scaleInDisabled) {
 
     private static final int MOST_MEMBERS = 500;
 

@@ -18,7 +18,8 @@ import java.util.function.ToDoubleFunction;
  * @param percents by shard; not empty
  * @param coming the average that is expected when new shards could serve, if shards are needed and a trend tells how many
  */
-record TargetMetric(Measure measure, int target, SortedMap<ShardId, Double> percents, OptionalDouble coming) implements Metric {
+record TargetMetric(Measure measure, int target, SortedMap<ShardId, Double> percents, OptionalDouble coming)
+        implements Metric {
 
     /** Load within a tenth above the target adds no shard, as with a HorizontalPodAutoscaler. */
     private static final double TOLERANCE = 1.1;
@@ -46,7 +47,11 @@ record TargetMetric(Measure measure, int target, SortedMap<ShardId, Double> perc
      * are about to use that up, shards are needed now, because they take minutes to come.
      */
     static TargetMetric of(
-            Measure measure, int target, List<ShardLoad> loads, ToDoubleFunction<ShardLoad> percent, LoadHistory history) {
+            Measure measure,
+            int target,
+            List<ShardLoad> loads,
+            ToDoubleFunction<ShardLoad> percent,
+            LoadHistory history) {
         TargetMetric now = of(measure, target, loads, percent);
         if (history.size() < ROUNDS_OF_A_TREND || now.average() * TOLERANCE < target) {
             return now;

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.Work;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,8 +29,7 @@ class AutoscalerTest {
     private String round(String cpus, double memory) {
         List<ShardLoad> loads = new ArrayList<>();
         Stream.of(cpus.split(" "))
-                .forEach(cpu -> loads.add(
-                        Loads.shard(loads.size(), Double.parseDouble(cpu), memory, Work.NONE)));
+                .forEach(cpu -> loads.add(Loads.shard(loads.size(), Double.parseDouble(cpu), memory, Work.NONE)));
         now = now.plusSeconds(30);
         return switch (autoscaler.decide(spec, loads, lastScale, Optional.empty(), now)) {
             case Decision.Change change -> "to " + change.shards();
@@ -62,7 +60,8 @@ class AutoscalerTest {
 
     @Test
     void aHighTargetIsNotHiddenByTheTolerance() {
-        spec = new Autoscaling(1, 6, Policy.Targets.of(Map.of(Measure.CPU, 60, Measure.MEMORY, 95)), AT_ONCE, AT_ONCE, false);
+        spec = new Autoscaling(
+                1, 6, Policy.Targets.of(Map.of(Measure.CPU, 60, Measure.MEMORY, 95)), AT_ONCE, AT_ONCE, false);
         assertThat(round("0 0", 99)).isEqualTo("to 3");
     }
 

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.Work;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +33,13 @@ class EffectTest {
     private boolean evicts;
 
     private static Autoscaling spec(Autoscaling.Timing out) {
-        return new Autoscaling(3, 60, Policy.Targets.of(Map.of(Measure.CPU, 60, Measure.MEMORY, 60)), out, Autoscaling.Timing.IN, false);
+        return new Autoscaling(
+                3,
+                60,
+                Policy.Targets.of(Map.of(Measure.CPU, 60, Measure.MEMORY, 60)),
+                out,
+                Autoscaling.Timing.IN,
+                false);
     }
 
     private int after(int rounds) {

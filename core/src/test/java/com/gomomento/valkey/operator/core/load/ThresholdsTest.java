@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A round is written as its shards. A shard is its primary, and perhaps {@code +} and a replica. A pod is CPU/memory/bandwidth. */
 class ThresholdsTest {
-    private static final Map<Measure, Integer> OUT = Map.of(Measure.CPU, 80, Measure.MEMORY, 80, Measure.BANDWIDTH, 800);
+    private static final Map<Measure, Integer> OUT =
+            Map.of(Measure.CPU, 80, Measure.MEMORY, 80, Measure.BANDWIDTH, 800);
     private static final Map<Measure, Integer> IN = Map.of(Measure.CPU, 30, Measure.BANDWIDTH, 200);
     private static final int ROUNDS_OF_THE_WINDOW = 10;
     private static final String QUIET = "1/1/1 1/1/1 1/1/1";

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.load;
 
-import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.Work;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +25,12 @@ final class Weeks {
     private static final int COMMANDS = 500;
 
     private static final Autoscaling SPEC = new Autoscaling(
-            3, 30, Policy.Targets.of(Map.of(Measure.CPU, TARGET, Measure.MEMORY, TARGET)), Autoscaling.Timing.OUT, Autoscaling.Timing.IN, false);
+            3,
+            30,
+            Policy.Targets.of(Map.of(Measure.CPU, TARGET, Measure.MEMORY, TARGET)),
+            Autoscaling.Timing.OUT,
+            Autoscaling.Timing.IN,
+            false);
 
     /** They add a shard where the targets' tolerance ends, and remove one at half of the target. */
     private static final Autoscaling THRESHOLDS = new Autoscaling(

@@ -80,7 +80,8 @@ public record ObjectWriter(OwnedWriter writer, ParallelActions parallel, Instant
             status.putAll(ResourceEncoder.formed(clock.instant()));
             status.putAll(Map.of("state", ClusterState.UPDATING.word(), "conditions", List.of()));
         }
-        resume.shards().ifPresent(shards -> status.put("autoscaling", Map.of("desiredShards", shards, "shards", shards)));
+        resume.shards()
+                .ifPresent(shards -> status.put("autoscaling", Map.of("desiredShards", shards, "shards", shards)));
         return writer.mergeUnlessOvertaken(
                 ResourceKind.CLUSTER,
                 ObjectName.of(owner.key()),

@@ -25,9 +25,13 @@ class MomentoLeftoversIT {
     void recordsAreExportedAndNoFinalizerStays(Scenario scenario, @TempDir Path folder)
             throws IOException, InterruptedException {
         Kubectl kubectl = scenario.bench().kubectl();
-        kubectl.run("apply", "-f", Path.of(FILES, "metering-crd.yaml").toAbsolutePath().toString());
+        kubectl.run(
+                "apply",
+                "-f",
+                Path.of(FILES, "metering-crd.yaml").toAbsolutePath().toString());
         kubectl.run("wait", "--for=condition=Established", "crd/" + RECORDS);
-        kubectl.run("apply", "-f", Path.of(FILES, "leftovers.yaml").toAbsolutePath().toString());
+        kubectl.run(
+                "apply", "-f", Path.of(FILES, "leftovers.yaml").toAbsolutePath().toString());
         kubectl.run("delete", "valkeyimage/left-behind", "--wait=false");
         Reader reader = new Reader(scenario.bench().cluster(), folder);
         List<Pages.Block> blocks = Pages.section("docs/user/UPGRADING.md", "Remove Momento's finalizers");

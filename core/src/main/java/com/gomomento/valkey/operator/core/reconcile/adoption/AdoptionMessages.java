@@ -26,8 +26,9 @@ final class AdoptionMessages {
     }
 
     static String wouldShrink(int owning, String field, int value) {
-        return owning + " shards own slots, but " + field + " is " + value + ", and a scale-in can evict keys; set it to "
-                + owning + ", and lower it after the adoption if you want fewer shards";
+        return owning + " shards own slots, but " + field + " is " + value
+                + ", and a scale-in can evict keys; set it to " + owning
+                + ", and lower it after the adoption if you want fewer shards";
     }
 
     static String notAdmitted(NodeName node, Optional<String> error) {

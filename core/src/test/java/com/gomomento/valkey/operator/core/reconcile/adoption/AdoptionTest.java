@@ -250,8 +250,8 @@ class AdoptionTest {
             primary.epoch = shard + 1L;
         }
         when(users.countShardsAs(eq("_momento_operator"), any()))
-                .thenReturn(new TreeMap<>(
-                        Map.of(cluster.scene.node(0, 0).name, shards, cluster.scene.node(0, 1).name, 0)));
+                .thenReturn(
+                        new TreeMap<>(Map.of(cluster.scene.node(0, 0).name, shards, cluster.scene.node(0, 1).name, 0)));
     }
 
     private void autoscaleUpTo(int maxShards) {

@@ -93,8 +93,8 @@ public final class HonestStatus extends Invariant implements Goal.Witness {
     /** Identifies a spec. Leaves out {@code paused}, because pausing doesn't change which members are wanted. */
     private static String key(Stored cluster) {
         Content.Spec spec = cluster.cluster().spec();
-        return cluster.uid() + "/" + spec.config() + "/" + cluster.cluster().shards() + "/" + spec.replicasPerShard() + "/"
-                + spec.podAnnotations();
+        return cluster.uid() + "/" + spec.config() + "/" + cluster.cluster().shards() + "/" + spec.replicasPerShard()
+                + "/" + spec.podAnnotations();
     }
 
     @Override

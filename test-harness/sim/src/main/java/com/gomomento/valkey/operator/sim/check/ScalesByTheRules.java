@@ -37,7 +37,9 @@ public final class ScalesByTheRules extends Invariant {
 
     /** An operator begins a round of samples of a cluster. */
     public void roundBegins(String name, ClusterKey cluster) {
-        rounds.put(new Sampler(name, ObjectKey.cluster(cluster)), truth().timeline().now());
+        rounds.put(
+                new Sampler(name, ObjectKey.cluster(cluster)),
+                truth().timeline().now());
     }
 
     @Override
@@ -75,10 +77,12 @@ public final class ScalesByTheRules extends Invariant {
             check(Math.abs(step) == 1, deed + " in one step");
             check(step > 0 || !thresholds.scaleIn().isEmpty(), deed + " without scaleIn");
         }
-        Instant began = rounds.getOrDefault(new Sampler(operator, after.key()), truth().timeline().now());
+        Instant began = rounds.getOrDefault(
+                new Sampler(operator, after.key()), truth().timeline().now());
         Instant last = changes.put(after.uid(), began);
         Autoscaling.Timing timing = step > 0 ? spec.scaleOut() : spec.scaleIn();
         check(last == null || !began.isBefore(last.plus(timing.cooldown())), deed + " inside a cooldown");
-        count.accept((step > 0 ? "scaled out by " : "scaled in by ") + spec.policy().getClass().getSimpleName());
+        count.accept((step > 0 ? "scaled out by " : "scaled in by ")
+                + spec.policy().getClass().getSimpleName());
     }
 }

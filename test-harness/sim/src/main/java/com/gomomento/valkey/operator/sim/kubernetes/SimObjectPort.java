@@ -248,7 +248,8 @@ final class SimObjectPort implements ObjectPort {
                 .or(cluster::scale));
         return resume.served()
                 ? sized.withFormedAt(client.timeline().now())
-                        .withStatus(ClusterStatus.builder(ClusterState.UPDATING, 0).build())
+                        .withStatus(
+                                ClusterStatus.builder(ClusterState.UPDATING, 0).build())
                 : sized;
     }
 

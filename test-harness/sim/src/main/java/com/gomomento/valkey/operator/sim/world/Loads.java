@@ -37,7 +37,8 @@ final class Loads {
 
     private static final int HOT_SLOT = 0;
 
-    private static final Map<Measure, Integer> OUT = Map.of(Measure.CPU, 80, Measure.MEMORY, 80, Measure.BANDWIDTH, 100);
+    private static final Map<Measure, Integer> OUT =
+            Map.of(Measure.CPU, 80, Measure.MEMORY, 80, Measure.BANDWIDTH, 100);
     private static final Map<Measure, Integer> IN = Map.of(Measure.CPU, 30, Measure.MEMORY, 30, Measure.BANDWIDTH, 30);
     private static final List<Policy> POLICIES = List.of(
             Policy.Targets.of(Map.of(Measure.CPU, 70)),
@@ -94,7 +95,9 @@ final class Loads {
     void begin() {
         long end = Math.max(1, world.scenario().healMillis() - 1);
         for (ClusterPlan plan : plans) {
-            Dice dice = new Dice(world.scenario().seed() ^ 0x10ad ^ plan.key().name().hashCode()).split();
+            Dice dice = new Dice(
+                            world.scenario().seed() ^ 0x10ad ^ plan.key().name().hashCode())
+                    .split();
             send(plan, dice.pick(List.of(Load.values())));
             world.timeline().after(dice.between(0, end / 4), () -> edit(plan, true, dice));
             for (int i = 1 + dice.below(2); i > 0; i--) {
@@ -122,10 +125,16 @@ final class Loads {
         int least = new Users(world).leastShards(plan, cluster);
         Optional<Autoscaling> autoscaling = on ? Optional.of(draw(least, dice)) : Optional.empty();
         // Without autoscaling, a cluster goes back to spec.shards. Some users write the present size there.
-        int shards = Math.max(least, !on && dice.chance(500) ? content.shards() : content.spec().shards());
+        int shards = Math.max(
+                least,
+                !on && dice.chance(500) ? content.shards() : content.spec().shards());
         world.invariants().faultAhead();
         world.trace().tell("user", "wishes for " + plan.key().name() + ": " + shards + " shards and " + autoscaling);
-        world.api().change(cluster.key(), cluster.uid(), _ -> content.withSpec(content.spec().sized(shards, autoscaling)));
+        world.api()
+                .change(
+                        cluster.key(),
+                        cluster.uid(),
+                        _ -> content.withSpec(content.spec().sized(shards, autoscaling)));
     }
 
     private static Autoscaling draw(int least, Dice dice) {

@@ -122,7 +122,14 @@ final class OperatorHost {
                     countWrite();
                 });
         SimValkeyPort valkey = new SimValkeyPort(
-                network, timeline, dice.split(), life, commandWeather, program.guard(), world.loads(), counting(hooks.commands()));
+                network,
+                timeline,
+                dice.split(),
+                life,
+                commandWeather,
+                program.guard(),
+                world.loads(),
+                counting(hooks.commands()));
         ReconcileLoop loop =
                 new ReconcileLoop(kubernetes, valkey, hooks.journal(), api.zoneSpread(), program.planning());
         operator = Optional.of(new SimOperator(timeline, life, loop, lateMillis));

@@ -96,7 +96,10 @@ final class SimOperator {
     long steps() {
         return life.ended()
                 ? 0
-                : rounds + runners.values().stream().filter(runner -> runner.stepping).count();
+                : rounds
+                        + runners.values().stream()
+                                .filter(runner -> runner.stepping)
+                                .count();
     }
 
     private final class Runner {

@@ -206,7 +206,9 @@ final class VolumeUsers {
             Content.Spec old = cluster.cluster().spec();
             int drawn = old.reach().isStandalone() || chance.chance(500) ? old.shards() : 1 + chance.below(3);
             // The data of full servers would not fit into fewer shards.
-            int shards = world.scenario().memory().isFull() ? Math.max(drawn, cluster.cluster().shards()) : drawn;
+            int shards = world.scenario().memory().isFull()
+                    ? Math.max(drawn, cluster.cluster().shards())
+                    : drawn;
             Content.Spec spec = new Content.Spec(
                     World.config(world.scenario().clusters().getFirst().version()),
                     shards,

@@ -84,8 +84,7 @@ class AutoscalingIT {
         scenario.check(cluster).settled(LIMIT);
     }
 
-    static void forAllKeys(ValkeyClusterHandle cluster, Function<String, List<String>> command)
-            throws IOException {
+    static void forAllKeys(ValkeyClusterHandle cluster, Function<String, List<String>> command) throws IOException {
         SortedMap<String, List<String>> commands = new TreeMap<>();
         IntStream.range(0, 4000).mapToObj(i -> "load:" + i).forEach(key -> commands.put(key, command.apply(key)));
         try (ClusterClient client = new ClusterClient(cluster::addresses)) {

@@ -149,7 +149,9 @@ class AdoptionIT {
         assertThat(cluster.events()).noneMatch(event -> event.startsWith("ScaleIn") || event.startsWith("ScaleOut"));
         assertThat(field(scenario, "{.spec.shards} {.status.autoscaling.desiredShards}"))
                 .isEqualTo("1 2");
-        assertThat(field(scenario, "{.spec.autoscaling.scaleOut.memoryPercent} {.spec.autoscaling.scaleIn.memoryPercent}"))
+        assertThat(field(
+                        scenario,
+                        "{.spec.autoscaling.scaleOut.memoryPercent} {.spec.autoscaling.scaleIn.memoryPercent}"))
                 .isEqualTo("90 10");
         awaitCleanup(scenario);
     }
@@ -201,8 +203,8 @@ class AdoptionIT {
     }
 
     /** Creates a held cluster, whose servers do not know each other yet. */
-    private static ValkeyClusterHandle start(Scenario scenario, Door door, Map<String, Object> size, List<String> members)
-            throws IOException {
+    private static ValkeyClusterHandle start(
+            Scenario scenario, Door door, Map<String, Object> size, List<String> members) throws IOException {
         scenario.bench()
                 .kubectl()
                 .run("label", "namespace", scenario.namespace(), "pod-security.kubernetes.io/enforce-");

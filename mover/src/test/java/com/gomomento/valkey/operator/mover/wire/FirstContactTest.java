@@ -10,10 +10,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Without these tries, each attempt of a backup fails if the mover starts faster than the network plugin learns of its pod. */
 class FirstContactTest {
@@ -45,6 +48,34 @@ class FirstContactTest {
                     .isInstanceOf(ConnectException.class);
         }
         assertThat(pauses).hasValue(10);
+    }
+
+    /** Until its login, a connection belongs to the user default, whose connections the operator closes before a restore. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void logsInAgainIfTheServerClosesTheConnection(boolean reset) throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            Thread.startVirtualThread(() -> assertThatCode(() -> {
+                        try (Socket first = server.accept()) {
+                            first.getInputStream().read(new byte[1024]);
+                            first.setSoLinger(reset, 0);
+                        }
+                        try (Socket second = server.accept()) {
+                            second.getOutputStream().write("+OK\r\n".getBytes(StandardCharsets.US_ASCII));
+                            second.getInputStream().readAllBytes();
+                        }
+                    })
+                    .doesNotThrowAnyException());
+            Endpoint endpoint = new Endpoint(
+                    server.getInetAddress().getHostAddress(),
+                    server.getLocalPort(),
+                    Optional.empty(),
+                    Optional.of(Login.of("mover", "secret")));
+
+            assertThatCode(() -> FirstContact.open(endpoint, TIMEOUT, pauses::incrementAndGet)
+                            .close())
+                    .doesNotThrowAnyException();
+        }
     }
 
     /** Takes a port without listening on it. */

@@ -7,7 +7,7 @@ from redis.retry import Retry
 
 
 class NoReplicas(ConnectionError):
-    """A primary with a volume refuses writes for a moment when its replica crashes. A worker exits on the usual error."""
+    """A primary with a volume refuses writes for a moment when its replica crashes. A worker exits on a ResponseError."""
 
 
 connection.BaseParser.EXCEPTION_CLASSES["NOREPLICAS"] = NoReplicas

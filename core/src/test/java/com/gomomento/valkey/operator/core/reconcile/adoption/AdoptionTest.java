@@ -67,26 +67,25 @@ class AdoptionTest {
         cluster.users = Optional.of(users);
         when(port.observe(Scene.KEY))
                 .thenAnswer(_ -> Optional.of(new AdoptionPort.Cluster(cluster.declaration(), adopted, replaced)));
-        when(port.survey(any()))
-                .thenAnswer(_ -> new AdoptionPort.Found(
-                        cluster.catalog(),
-                        hasServed,
-                        List.copyOf(cluster.scene
-                                .observation()
-                                .kubernetes()
-                                .records()
-                                .values()),
-                        OLD_FILE,
-                        SecretText.of("old"),
-                        credentials,
-                        autoscaling,
-                        desiredShards));
+        when(port.survey(any())).thenAnswer(_ -> found());
         when(port.writeUsers(any(), any())).thenReturn(APPLIED);
         when(port.adopt(any(), any(), anyBoolean(), any())).thenReturn(APPLIED);
         when(port.finish(any())).thenReturn(APPLIED);
         when(users.loadAs(any(), any())).thenReturn(new TreeMap<>());
         when(users.countShardsAs(any(), any())).thenReturn(new TreeMap<>());
         when(users.list(any())).thenReturn(new TreeMap<>());
+    }
+
+    private AdoptionPort.Found found() {
+        return new AdoptionPort.Found(
+                cluster.catalog(),
+                hasServed,
+                List.copyOf(cluster.scene.observation().kubernetes().records().values()),
+                OLD_FILE,
+                SecretText.of("old"),
+                credentials,
+                autoscaling,
+                desiredShards);
     }
 
     @Test
@@ -192,18 +191,15 @@ class AdoptionTest {
     void onlyAClusterThatIsStillBeingCreatedGrowsToItsFirstSize() {
         autoscaleUpTo(9);
         ClusterDeclaration three = cluster.declaration().withShards(3);
-        assertThat(new AdoptedSize(three, (AdoptionPort.Found) port.survey(three), 2).toStore())
-                .contains(3);
+        assertThat(new AdoptedSize(three, found(), 2).toStore()).contains(3);
         hasServed = true;
-        assertThat(new AdoptedSize(three, (AdoptionPort.Found) port.survey(three), 2).toStore())
-                .contains(2);
+        assertThat(new AdoptedSize(three, found(), 2).toStore()).contains(2);
     }
 
     @Test
     void aScaleOutThatTheSpecAsksForGoesOn() {
         ClusterDeclaration three = cluster.declaration().withShards(3);
-        assertThat(new AdoptedSize(three, (AdoptionPort.Found) port.survey(three), 1).obstacle())
-                .isEmpty();
+        assertThat(new AdoptedSize(three, found(), 1).obstacle()).isEmpty();
     }
 
     /** A size in the status counts only with {@code spec.autoscaling}. */

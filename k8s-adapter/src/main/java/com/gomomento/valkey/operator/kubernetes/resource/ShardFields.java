@@ -28,11 +28,12 @@ public record ShardFields(int shards, Optional<Autoscaling> autoscaling, Optiona
         Fields root = Fields.root(cluster.content());
         Fields spec = root.object("spec");
         Fields status = root.object("status").object("autoscaling");
+        Optional<Integer> desired = status.integer("desiredShards");
         return new ShardFields(
                 spec.requiredInteger("shards"),
                 spec.has("autoscaling") ? Optional.of(autoscaling(spec)) : Optional.empty(),
                 status.integer("shards")
-                        .or(() -> status.integer("desiredShards"))
+                        .or(() -> desired)
                         .map(chosen -> new Scale(chosen, status.time("lastScaleTime"), FindingFields.read(status))));
     }
 
@@ -57,16 +58,15 @@ public record ShardFields(int shards, Optional<Autoscaling> autoscaling, Optiona
         Fields out = fields.object("scaleOut");
         Fields in = fields.object("scaleIn");
         Map<Measure, Integer> targets = numbers(fields, TARGETS);
-        if (!targets.isEmpty()) {
-            return new Autoscaling(
-                    least,
-                    greatest,
-                    Policy.Targets.of(targets),
-                    timing(out, "stabilizationSeconds", "cooldownSeconds", Autoscaling.Timing.OUT),
-                    timing(in, "stabilizationSeconds", "cooldownSeconds", Autoscaling.Timing.IN),
-                    in.flag("disabled"));
-        }
-        return new Autoscaling(
+        // Both forms are read, so that a value of a wrong type is reported wherever it stands.
+        Autoscaling byTargets = new Autoscaling(
+                least,
+                greatest,
+                Policy.Targets.of(targets),
+                timing(out, "stabilizationSeconds", "cooldownSeconds", Autoscaling.Timing.OUT),
+                timing(in, "stabilizationSeconds", "cooldownSeconds", Autoscaling.Timing.IN),
+                in.flag("disabled"));
+        Autoscaling byThresholds = new Autoscaling(
                 least,
                 greatest,
                 Policy.Thresholds.of(numbers(out, THRESHOLDS), numbers(in, THRESHOLDS)),
@@ -75,6 +75,7 @@ public record ShardFields(int shards, Optional<Autoscaling> autoscaling, Optiona
                         seconds(fields, "scaleOutCooldownSeconds", Autoscaling.Timing.THRESHOLD_OUT.cooldown())),
                 timing(fields, "scaleInWindowSeconds", "scaleInCooldownSeconds", Autoscaling.Timing.THRESHOLD_IN),
                 in.flag("disabled"));
+        return targets.isEmpty() ? byThresholds : byTargets;
     }
 
     private static Map<Measure, Integer> numbers(Fields fields, Map<Measure, String> names) {

@@ -887,8 +887,8 @@ spec:
                         has(self.targetMemoryPercent) || has(self.targetCpuPercent)
                         || has(self.scaleOut) && (has(self.scaleOut.cpuPercent) || has(self.scaleOut.memoryPercent) || has(self.scaleOut.bandwidthMbps))
                       message: >-
-                        nothing would add a shard; set targetCpuPercent or targetMemoryPercent, or else cpuPercent, memoryPercent or bandwidthMbps
-                        in scaleOut
+                        nothing would add a shard; set at least one of targetCpuPercent and targetMemoryPercent, or of cpuPercent,
+                        memoryPercent and bandwidthMbps in scaleOut
                     - rule: >-
                         !(has(self.targetMemoryPercent) || has(self.targetCpuPercent)
                         || has(self.scaleOut) && (has(self.scaleOut.stabilizationSeconds) || has(self.scaleOut.cooldownSeconds))
@@ -897,7 +897,7 @@ spec:
                         || has(self.scaleOut) && (has(self.scaleOut.cpuPercent) || has(self.scaleOut.memoryPercent) || has(self.scaleOut.bandwidthMbps))
                         || has(self.scaleIn) && (has(self.scaleIn.cpuPercent) || has(self.scaleIn.memoryPercent) || has(self.scaleIn.bandwidthMbps)))
                       message: >-
-                        targets and thresholds are mixed; use either targetCpuPercent, targetMemoryPercent, stabilizationSeconds and cooldownSeconds,
+                        targets and thresholds are mixed; allowed are either targetCpuPercent, targetMemoryPercent, stabilizationSeconds and cooldownSeconds,
                         or cpuPercent, memoryPercent, bandwidthMbps, scaleInWindowSeconds, scaleOutCooldownSeconds and scaleInCooldownSeconds
                     - rule: >-
                         !has(self.scaleIn) || !has(self.scaleIn.cpuPercent) || !has(self.scaleOut) || !has(self.scaleOut.cpuPercent)

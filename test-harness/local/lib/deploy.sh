@@ -8,8 +8,9 @@ OPERATOR_DEPLOYMENT=deployment/valkey-operator
 install_crds() {
     step "Custom resources"
     kube_apply "$ROOT/deploy/crds"
-    kube wait --for=condition=Established --timeout=30s -f "$ROOT/deploy/crds" >/dev/null ||
-        die "the API server did not take up the custom resources in deploy/crds within 30 s"
+    # kubectl wait fails at once while a CRD has no conditions yet.
+    wait_for 60 "the API server to take up the custom resources in deploy/crds" \
+        kube wait --for=condition=Established --timeout=30s -f "$ROOT/deploy/crds"
     step_done
 }
 

@@ -12,7 +12,7 @@ refused:
     because: nothing would add a shard
   - spec: {autoscaling: {minShards: 1, maxShards: 3, targetCpuPercent: 60, scaleOut: {memoryPercent: 80}}}
     field: spec.autoscaling
-    because: targets and thresholds are mixed
+    because: targets and thresholds are mixed; allowed are either targetCpuPercent, targetMemoryPercent, stabilizationSeconds and cooldownSeconds, or cpuPercent, memoryPercent, bandwidthMbps, scaleInWindowSeconds, scaleOutCooldownSeconds and scaleInCooldownSeconds
   - spec: {autoscaling: {minShards: 1, maxShards: 3, targetCpuPercent: 60, scaleInWindowSeconds: 600}}
     field: spec.autoscaling
     because: targets and thresholds are mixed
@@ -33,7 +33,7 @@ refused:
     because: minShards is 4 and maxShards is 3, but minShards must not be greater than maxShards
   - spec: {autoscaling: {minShards: 1, maxShards: 3}}
     field: spec.autoscaling
-    because: nothing would add a shard; set targetCpuPercent or targetMemoryPercent
+    because: nothing would add a shard; set at least one of targetCpuPercent and targetMemoryPercent, or of cpuPercent, memoryPercent and bandwidthMbps in scaleOut
   - spec: {autoscaling: {minShards: 0, maxShards: 3, targetCpuPercent: 60}}
     field: spec.autoscaling.minShards
     because: should be greater than or equal to 1

@@ -273,6 +273,7 @@ class CustomResourcesIT {
                                     "Replicas", "1",
                                     "Ready", "1/2",
                                     "Version", "9.1.0",
+                                    "Desired Shards", "",
                                     "Config", "production",
                                     "Message", "shard 1 waits for its replica"));
                 });

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.harness.scenario.DisturbsKubernetes;
 import com.gomomento.valkey.operator.harness.scenario.Kubectl;
+import com.gomomento.valkey.operator.harness.scenario.Patience;
 import com.gomomento.valkey.operator.harness.scenario.Scenario;
 import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,11 @@ class MomentoLeftoversIT {
                 "apply",
                 "-f",
                 Path.of(FILES, "metering-crd.yaml").toAbsolutePath().toString());
+        // kubectl wait fails at once while a CRD has no conditions yet.
+        Patience.until(
+                Duration.ofMinutes(1),
+                "the CRD's conditions",
+                () -> kubectl.run("get", "crd/" + RECORDS, "-o", "yaml").contains("NamesAccepted"));
         kubectl.run("wait", "--for=condition=Established", "crd/" + RECORDS);
         kubectl.run(
                 "apply", "-f", Path.of(FILES, "leftovers.yaml").toAbsolutePath().toString());

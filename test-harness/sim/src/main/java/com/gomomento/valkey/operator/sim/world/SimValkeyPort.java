@@ -113,10 +113,10 @@ final class SimValkeyPort implements ValkeyPort {
     public SortedMap<NodeName, LoadSample> sample(List<Target> targets) {
         SortedMap<NodeName, LoadSample> samples = new TreeMap<>();
         for (Target target : targets) {
-            reach(target)
-                    .filter(_ -> !weather.loses(dice))
-                    .ifPresent(server ->
-                            samples.put(target.name(), loads.orElseThrow().sample(server)));
+            Optional<Server> server = reach(target);
+            if (server.isPresent() && !weather.loses(dice)) {
+                samples.put(target.name(), loads.orElseThrow().sample(server.get()));
+            }
         }
         return samples;
     }

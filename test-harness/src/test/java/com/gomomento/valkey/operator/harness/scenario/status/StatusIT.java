@@ -54,10 +54,11 @@ class StatusIT {
         ValkeyClusterHandle cluster = scenario.cluster("shop", 1, 1);
         scenario.check(cluster).settled(LIMIT);
         List<String> shown = get(scenario, "valkeyclusters");
-        assertThat(shown.getFirst()).matches("NAME +STATE +SHARDS +REPLICAS +READY +VERSION +AGE *");
+        assertThat(shown.getFirst()).matches("NAME +STATE +SHARDS +REPLICAS +READY +VERSION +AGE +DESIRED SHARDS *");
         assertThat(shown.get(1)).matches("shop +Active +1 +1 +2/2 +9\\.1\\.2 +\\w+ *");
         List<String> wide = get(scenario, "vkc", "-o", "wide");
-        assertThat(wide.getFirst()).matches("NAME +STATE +SHARDS +REPLICAS +READY +VERSION +AGE +CONFIG +MESSAGE *");
+        assertThat(wide.getFirst())
+                .matches("NAME +STATE +SHARDS +REPLICAS +READY +VERSION +AGE +DESIRED SHARDS +CONFIG +MESSAGE *");
         assertThat(wide.get(1)).contains(scenario.plainConfig());
         List<String> nodes = get(scenario, "valkeynodes");
         assertThat(nodes.getFirst()).matches("NAME +CLUSTER +SHARD +ROLE +LIFECYCLE +IP +AGE +IMAGE *");

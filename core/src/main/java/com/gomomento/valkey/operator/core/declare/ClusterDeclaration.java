@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.declare;
 
+import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.MoverResources;
@@ -66,6 +67,7 @@ import java.util.TreeMap;
  * @param failover {@code spec.failover} as it is written
  * @param authentication {@code spec.authentication}
  * @param managedNetworkPolicy true if {@code spec.networkPolicy} is {@code Managed}, and false if it is {@code None}
+ * @param addresses {@code spec.addresses}, if it is written
  */
 @RecordBuilder
 public record ClusterDeclaration(
@@ -103,7 +105,8 @@ public record ClusterDeclaration(
         boolean managedBudget,
         FailoverPolicy failover,
         Optional<Authentication> authentication,
-        Optional<Boolean> managedNetworkPolicy)
+        Optional<Boolean> managedNetworkPolicy,
+        Optional<Addresses> addresses)
         implements ClusterDeclarationBuilder.With {
 
     /** Each new value of this annotation asks for new passwords of the internal users. */

@@ -34,7 +34,7 @@ public record Endpoint(String dnsDomain, Optional<Tls> tls, Optional<Fingerprint
         return reach.isStandalone() ? host(cluster, ServiceName.PRIMARY) : host(cluster);
     }
 
-    private String inNamespace(String service, ClusterKey cluster) {
+    String inNamespace(String service, ClusterKey cluster) {
         return service + "." + cluster.namespace() + ".svc." + dnsDomain;
     }
 }

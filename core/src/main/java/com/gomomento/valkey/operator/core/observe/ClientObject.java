@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.observe;
 
+import com.gomomento.valkey.operator.core.model.StableAddress;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServiceName;
@@ -108,6 +109,70 @@ public sealed interface ClientObject {
         @Override
         public String suffix() {
             return service.suffix() + (port.equals(Service.CLIENT_PORT) ? "" : "-" + port);
+        }
+    }
+
+    /**
+     * The Service of a stable address.
+     *
+     * @param address which one it is
+     * @param pod the pod that it selects
+     * @param held true if that pod is to announce it. A free address leads to the shard's primary.
+     */
+    record Address(StableAddress address, Optional<NodeName> pod, boolean held) implements ClientObject {
+        /** Refuses a holder that is no pod. */
+        public Address {
+            Check.that(pod.isPresent() || !held, "no pod holds " + address);
+        }
+
+        /** Returns the Service that this pod announces. */
+        public static Address heldBy(StableAddress address, NodeName pod) {
+            return new Address(address, Optional.of(pod), true);
+        }
+
+        /** Returns a Service that no pod announces. */
+        public static Address free(StableAddress address, Optional<NodeName> primary) {
+            return new Address(address, primary, false);
+        }
+
+        /** Returns the pod that is to announce it. */
+        public Optional<NodeName> holder() {
+            return held ? pod : Optional.empty();
+        }
+
+        @Override
+        public String kind() {
+            return "Service";
+        }
+
+        @Override
+        public String suffix() {
+            return address.suffix();
+        }
+    }
+
+    /**
+     * The EndpointSlice of the headless Service that gives stable addresses the names which a certificate covers.
+     *
+     * @param ips the cluster IP of each Service, by its name
+     */
+    record HostNames(SortedMap<String, String> ips) implements ClientObject {
+        /** What follows the cluster's name and a dash. */
+        public static final String SUFFIX = "addresses";
+
+        /** Copies the map. */
+        public HostNames {
+            ips = Check.sortedCopy(ips);
+        }
+
+        @Override
+        public String kind() {
+            return "EndpointSlice";
+        }
+
+        @Override
+        public String suffix() {
+            return SUFFIX;
         }
     }
 

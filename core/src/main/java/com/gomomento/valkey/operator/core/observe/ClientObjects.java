@@ -1,5 +1,8 @@
 package com.gomomento.valkey.operator.core.observe;
 
+import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.StableAddress;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import java.util.Collection;
@@ -30,7 +33,7 @@ public record ClientObjects(SortedMap<String, Seen> byKey) {
      * @param uid {@code metadata.uid}
      * @param version {@code metadata.resourceVersion}
      * @param intact false if somebody has changed another field on which it depends, such as the selector of a Service
-     * @param address of a Service's load balancer, once it has one
+     * @param address of a Service's load balancer, once it has one; the cluster IP of a stable address
      */
     public record Seen(ClientObject object, String uid, String version, boolean intact, Optional<String> address) {}
 
@@ -69,6 +72,30 @@ public record ClientObjects(SortedMap<String, Seen> byKey) {
     public Optional<ClientObject.EndpointSlice> slice(ServiceName name) {
         return slices(name).stream()
                 .filter(slice -> slice.port().equals(ClientObject.Service.CLIENT_PORT))
+                .findFirst();
+    }
+
+    /** Returns the Services of all stable addresses. */
+    public List<ClientObject.Address> addresses() {
+        return all(ClientObject.Address.class).toList();
+    }
+
+    /** Returns the cluster IPs of the stable addresses that have names below the cluster's, by the names of their Services. */
+    public SortedMap<String, String> hostNames() {
+        return like(new ClientObject.HostNames(new TreeMap<>()))
+                .map(seen -> ((ClientObject.HostNames) seen.object()).ips())
+                .orElseGet(TreeMap::new);
+    }
+
+    /** Returns the stable address that a pod of this shard is to announce. */
+    public Optional<StableAddress> heldBy(NodeName pod, ShardId shard) {
+        // Letters follow the shard's number, and they sort after all digits. So this range has no other shard's keys.
+        String prefix = "Service " + shard.index();
+        return byKey.subMap(prefix + "a", prefix + "{").values().stream()
+                .flatMap(seen -> seen.object() instanceof ClientObject.Address service
+                                && service.holder().equals(Optional.of(pod))
+                        ? Stream.of(service.address())
+                        : Stream.empty())
                 .findFirst();
     }
 

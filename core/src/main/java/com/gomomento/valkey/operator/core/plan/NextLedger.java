@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.plan.clients.StableAddressRule;
+import com.gomomento.valkey.operator.core.plan.situation.StableAddresses;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
@@ -149,6 +151,8 @@ final class NextLedger {
                 .with(BrokenSidecars.FAILED_STARTS, BrokenSidecars.failedStarts(situation))
                 .with(BrokenSidecars.EXITS, BrokenSidecars.exits(situation))
                 .with(Downtime.OF_PRIMARIES, Downtimes.next(situation))
+                .with(StableAddresses.HOLDINGS, StableAddresses.holdings(situation))
+                .with(StableAddressRule.GIVEN_UP, StableAddressRule.givenUp(situation))
                 .with(LongWait.WAITS, LongWait.waits(situation, draft));
     }
 

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.plan.clients.StableAddressRule;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
@@ -163,6 +164,7 @@ public final class Planner {
                     new AccessRule(),
                     new StandaloneServicesRule(),
                     new ExternalServiceRule(),
+                    new StableAddressRule(),
                     new AnnounceRule(),
                     new ConnectionRule()),
             // The mover starts only if no rule before it reports a problem.

@@ -143,7 +143,7 @@ public final class ClusterObserver {
         }
     }
 
-    /** Returns the names under which a cluster has objects of a kind, other than members and EndpointSlices. */
+    /** Returns the names under which a cluster has objects of a kind, other than members, stable addresses and EndpointSlices. */
     public static List<ObjectName> reads(ResourceKind kind, ClusterKey key) {
         return switch (kind) {
             case SERVICE ->

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.objects;
 
+import com.gomomento.valkey.operator.core.model.StableAddress;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeId;
@@ -39,7 +40,7 @@ public final class ClientManifests {
     /** Ends the name of an EndpointSlice that repeats another with the pods' second addresses. */
     public static final String TWIN = "-dual-stack";
 
-    private static final String SERVICE_NAME = "kubernetes.io/service-name";
+    static final String SERVICE_NAME = "kubernetes.io/service-name";
 
     /** Annotation of a Service: the names of the annotations that come from the spec. Those of other programs stay. */
     private static final String OWN_ANNOTATIONS = Markers.PREFIX + "annotations";
@@ -56,14 +57,14 @@ public final class ClientManifests {
     private static final String TERM = Markers.PREFIX + "term";
 
     private static final Pattern TERM_FORM = Pattern.compile("([1-9]\\d{0,14}) ([0-9a-f]{40})");
-    private static final Pattern POD_NAME = Pattern.compile("[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?");
+    static final Pattern POD_NAME = Pattern.compile("[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?");
 
     private ClientManifests() {}
 
     public static ResourceKind kind(ClientObject object) {
         return switch (object) {
-            case ClientObject.Service _ -> ResourceKind.SERVICE;
-            case ClientObject.EndpointSlice _ -> ResourceKind.ENDPOINT_SLICE;
+            case ClientObject.Service _, ClientObject.Address _ -> ResourceKind.SERVICE;
+            case ClientObject.EndpointSlice _, ClientObject.HostNames _ -> ResourceKind.ENDPOINT_SLICE;
             case ClientObject.Connection _ -> ResourceKind.CONFIG_MAP;
         };
     }
@@ -85,6 +86,8 @@ public final class ClientManifests {
         return switch (object) {
             case ClientObject.Service service -> Models.fields(service(owner, name, service, before));
             case ClientObject.EndpointSlice slice -> slice(owner, name, slice, pods, ownsService.test(slice.service()));
+            case ClientObject.Address address -> AddressManifests.service(owner, name, address);
+            case ClientObject.HostNames names -> AddressManifests.hostNames(owner, name, names);
             case ClientObject.Connection(SortedMap<String, String> wanted) -> {
                 Map<String, String> data = new TreeMap<>();
                 if (before.orElse(null) instanceof ClientObject.Connection(SortedMap<String, String> old)) {
@@ -239,12 +242,19 @@ public final class ClientManifests {
             Optional<String> address,
             List<NodeName> withoutUid,
             List<String> families,
-            boolean detached) {}
+            boolean detached) {
+
+        /** Creates what was read of an object that is neither a Service without a selector nor one of its EndpointSlices. */
+        Read(ClientObject object, boolean intact, Optional<String> address) {
+            this(object, intact, address, List.of(), List.of(), false);
+        }
+    }
 
     /** Reads a Service; empty if it is none of those for clients. */
     static Optional<Read> service(KubeObject object) {
         return serviceName(object, (name, suffix) -> suffix.equals(name.suffix()))
-                .map(name -> service(object, name));
+                .map(name -> service(object, name))
+                .or(() -> StableAddress.parse(suffix(object)).map(address -> AddressManifests.service(object, new ClusterKey(object.objectName().namespace(), ownerName(object)), address)));
     }
 
     private static Read service(KubeObject object, ServiceName name) {
@@ -290,6 +300,9 @@ public final class ClientManifests {
 
     /** Reads an EndpointSlice; empty if it has none of the operator's names. */
     public static Optional<Read> slice(KubeObject object) {
+        if (suffix(object).equals(ClientObject.HostNames.SUFFIX)) {
+            return Optional.of(AddressManifests.hostNames(object, ownerName(object)));
+        }
         return serviceName(
                         object,
                         (name, suffix) -> suffix.equals(name.suffix()) || suffix.startsWith(name.suffix() + "-"))
@@ -333,13 +346,7 @@ public final class ClientManifests {
         if (!suffix(object).equals(ClientObject.Connection.SUFFIX)) {
             return Optional.empty();
         }
-        return Optional.of(new Read(
-                new ClientObject.Connection(object.texts("data")),
-                true,
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                false));
+        return Optional.of(new Read(new ClientObject.Connection(object.texts("data")), true, Optional.empty()));
     }
 
     private static Optional<ServiceName> serviceName(KubeObject object, BiPredicate<ServiceName, String> fits) {

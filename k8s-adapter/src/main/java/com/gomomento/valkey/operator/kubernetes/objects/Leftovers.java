@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.kubernetes.objects;
 
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.model.StableAddress;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
@@ -89,7 +91,8 @@ public final class Leftovers {
                         ? Optional.of(new Leftover.ServerConfig(note(object)))
                         : plainIf(names.apply(key).contains(name));
             case SECRET -> secret(name, key, names.apply(key));
-            case SERVICE, DISRUPTION_BUDGET, NETWORK_POLICY ->
+            case SERVICE -> plainIf(names.apply(key).contains(name) || StableAddress.named(name.name(), key.name()).isPresent());
+            case DISRUPTION_BUDGET, NETWORK_POLICY ->
                 plainIf(names.apply(key).contains(name));
             case CLUSTER, BACKUP, CLAIM -> Optional.empty();
         };
@@ -100,7 +103,7 @@ public final class Leftovers {
     }
 
     private static boolean isOurSlice(KubeObject slice, String suffix) {
-        return Stream.of(ServiceName.values()).anyMatch(service -> suffix.startsWith("-" + service.suffix()))
+        return Stream.concat(Stream.of(ServiceName.values()).map(ServiceName::suffix), Stream.of(ClientObject.HostNames.SUFFIX)).anyMatch(own -> suffix.startsWith("-" + own))
                 && slice.metadata().has(Map.of("labels", Map.of(ResourceKind.SLICE_MANAGED_BY, ValkeyKind.GROUP)));
     }
 

@@ -298,7 +298,7 @@ public final class OwnedObjects {
                 .build();
     }
 
-    private static boolean hasPort(KubeObject spec, String name, int number) {
+    static boolean hasPort(KubeObject spec, String name, int number) {
         return spec.objects("ports").stream()
                 .anyMatch(port ->
                         port.hasText("name", name) && port.number("port").equals(Optional.of((long) number)));

@@ -162,6 +162,7 @@ public final class ResourceDecoder {
                 .authentication(spec.word("authentication", Words.AUTHENTICATION))
                 .managedBudget(spec.word("disruptionBudget", Words.MANAGED).orElse(true))
                 .managedNetworkPolicy(spec.word("networkPolicy", Words.MANAGED))
+                .addresses(spec.word("addresses", Words.ADDRESSES))
                 .conventions(PodFields.conventions(spec))
                 .backup(BackupFields.backup(spec))
                 .moverResources(BackupFields.moverResources(spec))

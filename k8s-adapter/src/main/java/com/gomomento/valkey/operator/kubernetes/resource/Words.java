@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
 
+import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.declare.AppliedConfig;
 import com.gomomento.valkey.operator.core.declare.Authentication;
 import com.gomomento.valkey.operator.core.declare.Selector;
@@ -23,6 +24,7 @@ final class Words {
 
     static final SortedMap<String, ClusterState> STATES = words(ClusterState.values(), ClusterState::word);
     static final SortedMap<String, Lifecycle> LIFECYCLES = words(Lifecycle.values(), Lifecycle::word);
+    static final SortedMap<String, Addresses> ADDRESSES = words(Addresses.values(), Addresses::word);
     static final SortedMap<String, ClusterMode> MODES = words(ClusterMode.values(), ClusterMode::word);
     static final SortedMap<String, ServiceOptions.Type> SERVICE_TYPES =
             words(ServiceOptions.Type.values(), ServiceOptions.Type::word);

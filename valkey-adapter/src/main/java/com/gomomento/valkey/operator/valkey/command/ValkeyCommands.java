@@ -147,7 +147,7 @@ public final class ValkeyCommands {
             case ValkeyAction.Failover failover -> tell(seen, failover(failover.mode()));
             case ValkeyAction.MoveSlots move -> slots.run(seen, targets, move);
             case ValkeyAction.CloseSlots close -> close(seen, close);
-            case ValkeyAction.SetDirectives set -> setDirectives(seen, set);
+            case ValkeyAction.SetDirectives set -> HostLookup.objection(set).orElseGet(() -> setDirectives(seen, set));
             case ValkeyAction.BumpEpoch ignored -> tell(seen, List.of("CLUSTER", "BUMPEPOCH"));
         };
     }

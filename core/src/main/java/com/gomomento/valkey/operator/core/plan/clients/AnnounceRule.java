@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.clients;
 
+import com.gomomento.valkey.operator.core.plan.situation.StableAddresses;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
@@ -18,16 +19,17 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Gap: a server tells clients another name or port than the external Service notes for it.
+ * Gap: a server tells clients another name or port than the external Service notes for it, or else than its stable address has.
  *
  * <p>Action: set the directives at run time. A pod's address does not work with its outside port. So all servers send clients to names
  * before any announces such a port, and they go back to addresses only after all have heard that those ports are gone.
  *
- * <p>Evidence: what each server reports, and an EndpointSlice that leads the port to its pod.
+ * <p>Evidence: what each server reports, and an EndpointSlice that leads the port to its pod. The Service of a stable address has selected
+ * the pod for 2 s, unless the shard has no primary.
  *
- * <p>Guard: the node id.
+ * <p>Guard: the node id. DNS knows the name of a stable address.
  *
- * <p>Invariants: S25.
+ * <p>Invariants: S25, S43.
  */
 public final class AnnounceRule implements Rule.Repair {
 
@@ -37,16 +39,22 @@ public final class AnnounceRule implements Rule.Repair {
     public void apply(Situation situation, Draft draft) {
         Optional<ClientObject.Service> service =
                 ClientObjectWrites.seen(situation).service(ServiceName.EXTERNAL);
-        if (service.isEmpty()) {
-            situation.live().forEach(member -> withdraw(member, situation, draft));
+        if (service.filter(open -> !open.announced().isEmpty()).isPresent()) {
+            Function<LiveMember, Map<String, String>> wanted = outside(service.get(), situation);
+            situation.live().forEach(member -> set(member, changes(member, wanted.apply(member)), draft));
             return;
         }
-        Function<LiveMember, Map<String, String>> wanted =
-                service.get().announced().isEmpty() ? inside(situation) : outside(service.get(), situation);
+        StableNames stable = new StableNames(situation);
+        Function<LiveMember, Map<String, String>> inside = inside(stable, situation);
         for (LiveMember member : situation.live()) {
-            set(member, changes(member, wanted.apply(member)), draft);
+            // An outside name goes together with its port, which would not work with a stable address.
+            if (hasOutsideName(member) || !stable.give(member, draft)) {
+                Map<String, String> wanted = inside.apply(member);
+                set(member, service.isPresent() ? changes(member, wanted) : leftOver(member, wanted, situation), draft);
+            }
         }
-        if (service.get().announced().isEmpty() && !isWithdrawn(situation) && !situation.isStuck()) {
+        stable.awaitGossip(draft);
+        if (service.isPresent() && !isWithdrawn(situation) && !situation.isStuck()) {
             draft.wakeWithin(GOSSIP_POLL);
         }
     }
@@ -65,27 +73,27 @@ public final class AnnounceRule implements Rule.Repair {
                 .isPresent();
     }
 
-    /** Undoes a late command of another operator. Without the Service, a server is asked only for the type of its endpoint. */
-    private static void withdraw(LiveMember member, Situation situation, Draft draft) {
+    /**
+     * Returns the changes of a server that is asked only for the type of its endpoint, because there is no external Service. It may have an
+     * outside name from a late command of another operator. Any other name of an adopted pod stays.
+     */
+    private static SortedMap<String, String> leftOver(LiveMember member, Map<String, String> wanted, Situation situation) {
         if (hasOutsideName(member)) {
-            set(member, new TreeMap<>(insideAddress(member, situation)), draft);
-        } else if (Announcement.BY_NAME.equals(told(member).get(Announcement.TYPE))
-                && situation.spec().tls().isEmpty()) {
-            set(member, changes(member, inside(situation).apply(member)), draft);
+            SortedMap<String, String> changes = new TreeMap<>(wanted);
+            changes.remove(Announcement.TYPE);
+            return changes;
         }
-    }
-
-    private static Map<String, String> insideAddress(Member member, Situation situation) {
-        return Map.of(
-                Announcement.HOSTNAME,
-                member.name() + "." + situation.spec().resolved().endpointHost(),
-                portDirective(situation),
-                "0");
+        SortedMap<String, String> changes = changes(member, wanted);
+        String name = wanted.getOrDefault(Announcement.HOSTNAME, "");
+        if (StableAddresses.in(member.self(), situation).isPresent() && !member.self().hostname().equals(Optional.of(name))) {
+            changes.put(Announcement.HOSTNAME, name);
+        }
+        return changes;
     }
 
     /** True if every server sends clients to where it would without an external Service. */
     static boolean isWithdrawn(Situation situation) {
-        Function<LiveMember, Map<String, String>> inside = inside(situation);
+        Function<LiveMember, Map<String, String>> inside = inside(new StableNames(situation), situation);
         return !isOutsideNameKnown(situation)
                 && situation.members().values().stream()
                         .allMatch(member -> member instanceof LiveMember live
@@ -127,13 +135,14 @@ public final class AnnounceRule implements Rule.Repair {
                                 Announcement.BY_NAME.equals(told(member).get(Announcement.TYPE)));
     }
 
-    private static Function<LiveMember, Map<String, String>> inside(Situation situation) {
-        boolean byName = situation.spec().tls().isPresent();
-        boolean keepsType = byName || isOutsideNameKnown(situation);
+    private static Function<LiveMember, Map<String, String>> inside(StableNames stable, Situation situation) {
+        boolean keepsType = situation.spec().tls().isPresent() || isOutsideNameKnown(situation);
         return member -> {
-            Map<String, String> wanted = new TreeMap<>(insideAddress(member, situation));
-            if (!keepsType) {
-                wanted.put(Announcement.TYPE, Announcement.BY_ADDRESS);
+            String ofPod = member.name() + "." + situation.spec().resolved().endpointHost();
+            Map<String, String> wanted = new TreeMap<>(
+                    Map.of(Announcement.HOSTNAME, stable.kept(member).orElse(ofPod), portDirective(situation), "0"));
+            if (stable.areInUse() || !keepsType) {
+                wanted.put(Announcement.TYPE, stable.areInUse() ? Announcement.BY_NAME : Announcement.BY_ADDRESS);
             }
             return wanted;
         };
@@ -142,7 +151,7 @@ public final class AnnounceRule implements Rule.Repair {
     private static boolean isOutsideNameKnown(Situation situation) {
         return situation.connected().stream()
                 .flatMap(view -> view.beliefs().all().stream())
-                .filter(line -> situation.standingById().containsKey(line.id()))
+                .filter(line -> situation.standingById().containsKey(line.id()) && StableAddresses.in(line, situation).isEmpty())
                 .flatMap(line -> line.hostname().stream())
                 .anyMatch(
                         name -> !name.endsWith("." + situation.spec().resolved().endpointHost()));

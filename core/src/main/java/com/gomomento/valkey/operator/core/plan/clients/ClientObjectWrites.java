@@ -2,6 +2,9 @@ package com.gomomento.valkey.operator.core.plan.clients;
 
 import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
 
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.Action;
+import java.time.Duration;
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServiceName;
@@ -23,6 +26,8 @@ import java.util.stream.Stream;
 
 /** Compares what an object for clients should be with what it is. */
 final class ClientObjectWrites {
+    private static final Duration MOMENT = Duration.ofSeconds(3);
+
     private ClientObjectWrites() {}
 
     static ClientObjects seen(Situation situation) {
@@ -46,6 +51,12 @@ final class ClientObjectWrites {
                                                         .of(situation.metadata().key()),
                                                 situation))));
         return met ? Optional.empty() : Optional.of(new ClientAction.Write(wanted, seen(situation)));
+    }
+
+    /** Returns Kubernetes' or a server's refusal of an action, unless it may be over in a moment, as when a deleted object is still there. */
+    static Optional<Ledger.Refusal> lastingRefusal(Action action, Situation situation) {
+        return Optional.ofNullable(situation.ledger().refusals().get(action.key()))
+                .filter(refusal -> refusal.definite() && refusal.hasLasted(MOMENT));
     }
 
     /** Writes a Service or one of its EndpointSlices unless it is as wanted. The cluster is not Active before that. */

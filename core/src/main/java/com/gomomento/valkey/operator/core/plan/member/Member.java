@@ -362,9 +362,4 @@ public sealed class Member permits LiveMember {
     public boolean recorded() {
         return !record.uid().equals(UNRECORDED);
     }
-
-    /** True if the node in this line announces the name of this member's pod. */
-    public boolean isNamedBy(MemberBelief line) {
-        return line.hostname().filter(host -> host.startsWith(name() + ".")).isPresent();
-    }
 }

@@ -91,7 +91,7 @@ public final class LostShardRule implements Rule.Repair {
     private static boolean isNamed(NodeId id, Member member, Situation situation) {
         return situation.views().stream()
                 .flatMap(view -> view.beliefs().of(id).stream())
-                .anyMatch(line -> member.isNamedBy(line));
+                .anyMatch(line -> situation.missing().isNamedBy(member, line));
     }
 
     private static String place(NodeId id, Optional<Member> dead) {

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.peers;
 
+import com.gomomento.valkey.operator.core.plan.situation.StableAddresses;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
@@ -83,13 +84,19 @@ public final class MeetRule implements Rule.Repair {
         }
     }
 
-    /** True if a new pod with TLS is not Ready, and so has no DNS name yet. Clients are redirected by name, and resolvers cache a failed lookup. */
+    /**
+     * True if peers would pass on a name of a new server that does not last, or that DNS does not know yet. Resolvers cache a failed lookup,
+     * and a pod has its own name only once it is Ready.
+     */
     private static boolean lacksName(Member member, Situation situation) {
-        return situation.spec().tls().isPresent()
-                && !member.ownsSlots()
-                && member.follows().isEmpty()
-                && !member.neverReady()
-                && member.pod().filter(PodView::ready).isEmpty();
+        if (member.ownsSlots() || member.follows().isPresent()) {
+            return false;
+        }
+        return StableAddresses.heldBy(member, situation)
+                .map(address -> StableAddresses.stillLeadsElsewhere(address, member, situation).isPresent())
+                .orElseGet(() -> (situation.spec().tls().isPresent() || StableAddresses.exist(situation))
+                        && !member.neverReady()
+                        && member.pod().filter(PodView::ready).isEmpty());
     }
 
     /** Returns the live members that a view does not know, or knows at another address. */

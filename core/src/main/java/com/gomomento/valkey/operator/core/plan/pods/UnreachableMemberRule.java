@@ -153,7 +153,7 @@ public final class UnreachableMemberRule implements Rule.Repair {
         return situation.views().stream()
                 .flatMap(view -> view.beliefs().all().stream())
                 .anyMatch(line ->
-                        member.isNamedBy(line) || (ip.isPresent() && line.ip().equals(ip)));
+                        situation.missing().isNamedBy(member, line) || (ip.isPresent() && line.ip().equals(ip)));
     }
 
     /**

@@ -70,8 +70,22 @@ public final class MissingMembers {
                         .isPresent()
                 && cluster.views().stream()
                         .flatMap(view -> view.beliefs().all().stream())
-                        .noneMatch(line -> member.isNamedBy(line)
+                        .noneMatch(line -> isNamedBy(member, line)
                                 || line.ip().equals(member.pod().flatMap(PodView::ip)));
+    }
+
+    /** True if the node in this line announces the name of a member's pod, or its stable address. */
+    public boolean isNamedBy(Member member, MemberBelief line) {
+        String label = line.hostname().orElse("").split("\\.", 2)[0];
+        // An address passes from pod to pod, so it says nothing about a node whose member is known.
+        return label.equals(member.name().value())
+                || (cluster.standing(line.id()).isEmpty()
+                        && cluster.lost(line.id()).isEmpty()
+                        && cluster.kubernetes()
+                                .clientObjects()
+                                .heldBy(member.name(), member.shard())
+                                .filter(address -> label.endsWith("-" + address.suffix()))
+                                .isPresent());
     }
 
     /** True if a member's pod is gone and its server was asked all the same. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Tells whether the clients of {@code spec.external} reach a member. While servers announce outside names, all clients use those. */
+/** Tells whether clients reach a member through a Service: that of {@code spec.external}, or that of a stable address. */
 public final class OutsideClients {
 
     private OutsideClients() {}
@@ -25,7 +25,8 @@ public final class OutsideClients {
                 .filter(service -> !announcesItsPort(taker, service, seen) || !isKnownByName(taker, service, giver))
                 .map(_ -> new WaitsUntil(
                         "clients outside of Kubernetes reach pod " + taker.name() + " through the Service "
-                                + ServiceName.EXTERNAL.of(situation.metadata().key())));
+                                + ServiceName.EXTERNAL.of(situation.metadata().key())))
+                .or(() -> StableAddresses.obstacle(taker, giver, situation));
     }
 
     private static boolean announcesItsPort(LiveMember member, ClientObject.Service service, ClientObjects seen) {

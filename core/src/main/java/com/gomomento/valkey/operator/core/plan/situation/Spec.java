@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.MoverResources;
@@ -96,6 +97,11 @@ public final class Spec {
 
     public Optional<External> external() {
         return resolved.reach().external();
+    }
+
+    /** Returns the field if it is written. {@link StableAddresses#areWanted} says what holds. */
+    Optional<Addresses> addresses() {
+        return declared.addresses();
     }
 
     public Optional<Storage> storage() {

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import com.gomomento.valkey.operator.core.plan.situation.StableAddresses;
+import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -48,6 +50,7 @@ public final class VolumeNotesRule implements Rule.Repair {
             return;
         }
         Optional<Boolean> open = situation.inputs().accessFile().map(file -> Account.isOpen(file.users()));
+        boolean stable = StableAddresses.areWanted(situation);
         for (Volume volume : situation.volumes().all()) {
             if (volume.terminating() || mustStayUnchanged(volume, draft)) {
                 continue;
@@ -56,6 +59,7 @@ public final class VolumeNotesRule implements Rule.Repair {
             notes.putAll(draft.volumes().notes(volume));
             if (notes.containsKey(VolumeNotes.POSITION) || VolumeNotes.has(volume, VolumeNotes.POSITION)) {
                 open.ifPresent(is -> notes.put(VolumeNotes.OPEN, is ? "true" : ""));
+                notes.put(Addresses.NOTE, stable ? "true" : "");
             }
             notes.entrySet().removeIf(note -> note.getValue().equals(VolumeNotes.text(volume, note.getKey())));
             boolean owned = situation

@@ -93,7 +93,8 @@ record AdoptionUndo(AdoptionPort.Undo port, KubernetesPort kubernetes, ValkeyPor
     /** True if v0.6 would get servers that are half filled, or that send clients to a Service which it does not keep. */
     private static boolean needsThisOperator(KubernetesPort.Present cluster) {
         return cluster.published().flatMap(ClusterStatus::unfinishedFill).isPresent()
-                || cluster.view().clientObjects().service(ServiceName.EXTERNAL).isPresent();
+                || cluster.view().clientObjects().service(ServiceName.EXTERNAL).isPresent()
+                || !cluster.view().clientObjects().addresses().isEmpty();
     }
 
     private static boolean hasReplaced(NodeName name, Set<NodeName> old, Observation seen) {

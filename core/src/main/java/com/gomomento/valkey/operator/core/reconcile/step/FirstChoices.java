@@ -1,5 +1,10 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
 
+import com.gomomento.valkey.operator.core.objects.ClusterNote;
+import com.gomomento.valkey.operator.core.objects.ObjectView;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import com.gomomento.valkey.operator.core.volume.Volume;
+import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.access.Binding;
 import com.gomomento.valkey.operator.core.access.BusPolicy;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -26,7 +31,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Writes what a spec leaves to the operator: the name of the default ValkeyConfig, whether it has a password and a NetworkPolicy, and a generated password. The spec can't be resolved
+ * Writes what a spec leaves to the operator: the name of the default ValkeyConfig, whether it has a password, a NetworkPolicy and stable addresses,
+ * and a generated password. The spec can't be resolved
  * without some of them, so a plan would call the cluster Invalid. If a write fails, the step goes on, and repairs use the last valid spec.
  */
 public final class FirstChoices {
@@ -57,6 +63,7 @@ public final class FirstChoices {
             if (kubernetes.objects().isPresent()) {
                 choices.noteConfig();
                 choices.noteNewCluster();
+                choices.noteAddresses();
             }
             if (WithoutUsers.canBeClosed(kubernetes)) {
                 choices.notePassword();
@@ -92,6 +99,32 @@ public final class FirstChoices {
                 && owner.formedAt().isEmpty()) {
             annotate(mark("that it gets a NetworkPolicy", BusPolicy.MANAGED, Optional.of("managed")));
         }
+    }
+
+    private void noteAddresses() {
+        ClusterDeclaration owner = cluster.declaration();
+        boolean noted = owner.requests().containsKey(Addresses.NOTE);
+        boolean stable = !owner.reach().isStandalone()
+                && cluster.view().details().clientObjects().isPresent()
+                && owner.addresses().map(Addresses.STABLE::equals).orElseGet(() -> noted || mayBeginStable());
+        if (stable != noted) {
+            annotate(mark("whether it has stable addresses", Addresses.NOTE, stable ? Optional.of("true") : Optional.empty()));
+        }
+    }
+
+    /** Clients of an earlier cluster with this data may reach pods but no Service. So only a note lets its successor have stable addresses. */
+    private boolean mayBeginStable() {
+        ClusterDeclaration owner = cluster.declaration();
+        List<Volume> used = cluster.view().volumes().volumes().values().stream()
+                .filter(volume -> owner.storage().isPresent() && !volume.terminating() && VolumeNotes.has(volume, VolumeNotes.POSITION))
+                .toList();
+        if (!cluster.view().clientObjects().addresses().isEmpty()) {
+            return true;
+        }
+        return owner.formedAt().isEmpty()
+                && ObjectView.noteOn(owner).filter(ClusterNote::served).isEmpty()
+                && cluster.view().pods().values().stream().noneMatch(pod -> pod.ip().isPresent())
+                && (used.isEmpty() || used.stream().anyMatch(volume -> VolumeNotes.has(volume, Addresses.NOTE)));
     }
 
     /** A password stays when its field is dropped or a user is added, because applications still log in with it. */

@@ -71,8 +71,8 @@ public record ObjectKey(Kind kind, String namespace, String name) implements Com
     /** EndpointSlices share the kind and the watch of Services here. */
     static ObjectKey forClients(ClusterKey cluster, ClientObject object) {
         return switch (object) {
-            case ClientObject.Service _ -> of(Kind.SERVICE, cluster, "-" + object.suffix());
-            case ClientObject.EndpointSlice _ -> of(Kind.SERVICE, cluster, "-" + object.suffix() + ".slice");
+            case ClientObject.Service _, ClientObject.Address _ -> of(Kind.SERVICE, cluster, "-" + object.suffix());
+            case ClientObject.EndpointSlice _, ClientObject.HostNames _ -> of(Kind.SERVICE, cluster, "-" + object.suffix() + ".slice");
             case ClientObject.Connection _ -> of(Kind.CONFIG_MAP, cluster, "-" + object.suffix());
         };
     }

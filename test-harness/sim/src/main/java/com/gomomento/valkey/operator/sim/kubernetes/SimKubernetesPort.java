@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Quantity;
@@ -364,6 +365,7 @@ public final class SimKubernetesPort implements KubernetesPort {
                 .failover(manifest.failover())
                 .authentication(manifest.authentication())
                 .managedNetworkPolicy(manifest.managedNetworkPolicy())
+                .addresses(manifest.addresses())
                 .build();
     }
 
@@ -383,6 +385,7 @@ public final class SimKubernetesPort implements KubernetesPort {
                 .podAnnotations(content.spec().podAnnotations())
                 .paused(content.spec().paused())
                 .reach(content.spec().reach())
+                .addresses(Optional.of(Addresses.POD))
                 .build();
         ClusterDeclaration declaration = content.spec()
                 .data()

@@ -18,6 +18,7 @@ public record StableAddress(ShardId shard, int index) implements Comparable<Stab
 
     /** It has at most four characters, because a pod's name ends with five hexadecimal digits, such as 123ab. */
     private static final Pattern SUFFIX = Pattern.compile("(?!.{5})(0|[1-9]\\d{0,2})([a-z]{1,2})");
+
     private static final Comparator<StableAddress> ORDER =
             Comparator.comparing(StableAddress::shard).thenComparingInt(StableAddress::index);
 
@@ -57,7 +58,9 @@ public record StableAddress(ShardId shard, int index) implements Comparable<Stab
     /** Returns the name that clients are told. With TLS it is below the cluster's own name, because certificates cover only those. */
     public String host(ClusterSpec spec) {
         String name = of(spec.key());
-        return spec.endpoint().tls().isPresent() ? name + "." + spec.endpointHost() : spec.endpoint().inNamespace(name, spec.key());
+        return spec.endpoint().tls().isPresent()
+                ? name + "." + spec.endpointHost()
+                : spec.endpoint().inNamespace(name, spec.key());
     }
 
     @Override

@@ -1,10 +1,10 @@
 package com.gomomento.valkey.operator.core.observe;
 
-import com.gomomento.valkey.operator.core.model.ShardId;
-import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.model.StableAddress;
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.StableAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,11 @@
 package com.gomomento.valkey.operator.core.plan;
 
-import com.gomomento.valkey.operator.core.plan.clients.StableAddressRule;
-import com.gomomento.valkey.operator.core.plan.situation.StableAddresses;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.backup.RestoreRequestRule;
+import com.gomomento.valkey.operator.core.plan.clients.StableAddressRule;
 import com.gomomento.valkey.operator.core.plan.config.ClientBuffersRule;
 import com.gomomento.valkey.operator.core.plan.config.UnprovenSpec;
 import com.gomomento.valkey.operator.core.plan.member.LiveMember;
@@ -29,6 +28,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Deaths;
 import com.gomomento.valkey.operator.core.plan.situation.ResizeTries;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.SlowSyncs;
+import com.gomomento.valkey.operator.core.plan.situation.StableAddresses;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.situation.UnreachablePrimary;
 import com.gomomento.valkey.operator.core.plan.situation.WriteRates;

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.plan;
 
-import com.gomomento.valkey.operator.core.plan.clients.StableAddressRule;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
@@ -13,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.clients.AnnounceRule;
 import com.gomomento.valkey.operator.core.plan.clients.ConnectionRule;
 import com.gomomento.valkey.operator.core.plan.clients.ExternalServiceRule;
 import com.gomomento.valkey.operator.core.plan.clients.PrimaryRouteRule;
+import com.gomomento.valkey.operator.core.plan.clients.StableAddressRule;
 import com.gomomento.valkey.operator.core.plan.clients.StandaloneServicesRule;
 import com.gomomento.valkey.operator.core.plan.config.AccessRule;
 import com.gomomento.valkey.operator.core.plan.config.ClientBuffersRule;

@@ -39,6 +39,10 @@ public final class SceneNode {
     public NodeId id;
     public String podUid;
     public String ip;
+
+    /** What it announces in place of the name of its pod. */
+    public Optional<String> hostname = Optional.empty();
+
     public boolean recorded = true;
     public boolean podExists = true;
 
@@ -356,7 +360,7 @@ public final class SceneNode {
         return new MemberBelief(
                 id,
                 Optional.of(ip),
-                Optional.of(name + ".cache.shop.svc.cluster.local"),
+                hostname.or(() -> Optional.of(name + ".cache.shop.svc.cluster.local")),
                 role(),
                 follows.map(primary -> primary.id),
                 dead ? MemberBelief.Health.FAILED : MemberBelief.Health.OK,

@@ -1,8 +1,8 @@
 package com.gomomento.valkey.operator.kubernetes.cache;
 
-import com.gomomento.valkey.operator.core.model.StableAddress;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.StableAddress;
 import com.gomomento.valkey.operator.kubernetes.cache.Budgets.Account;
 import com.gomomento.valkey.operator.kubernetes.cache.Budgets.Charge;
 import com.gomomento.valkey.operator.kubernetes.cache.Budgets.Purpose;
@@ -167,8 +167,10 @@ public final class MirrorAdmission {
                     case POD, NODE, MOVER, ENDPOINT_SLICE -> true;
                     case SERVICE, DISRUPTION_BUDGET, NETWORK_POLICY, CONFIG_MAP, SECRET ->
                         ClusterObserver.reads(kind, new ClusterKey(object.name().namespace(), owner.name()))
-                                .contains(object.name())
-                                || (kind == ResourceKind.SERVICE && StableAddress.named(object.name().name(), owner.name()).isPresent());
+                                        .contains(object.name())
+                                || (kind == ResourceKind.SERVICE
+                                        && StableAddress.named(object.name().name(), owner.name())
+                                                .isPresent());
                     case CLUSTER, BACKUP, CLAIM, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> false;
                 })
                 .map(Cached.Owner::uid);

@@ -63,17 +63,23 @@ final class AddressManifests {
         // A merge patch removes no label from a selector, so a further one is left to whoever has added it.
         boolean intact = spec.hasText("type", "ClusterIP")
                 && spec.flag("publishNotReadyAddresses")
-                && spec.texts("selector").entrySet().containsAll(selector(cluster, pod).entrySet())
+                && spec.texts("selector")
+                        .entrySet()
+                        .containsAll(selector(cluster, pod).entrySet())
                 && OwnedObjects.hasPort(spec, PORT, ServerConfig.CLIENT_PORT);
-        return new ClientManifests.Read(
-                new ClientObject.Address(address, pod, held), intact, spec.text("clusterIP"));
+        return new ClientManifests.Read(new ClientObject.Address(address, pod, held), intact, spec.text("clusterIP"));
     }
 
     /** It has no ports, so it gives names to DNS, and no targets to Prometheus or a service mesh. */
     static Map<String, Object> hostNames(ClusterDeclaration owner, ObjectName name, ClientObject.HostNames names) {
         List<Map<String, Object>> endpoints = names.ips().entrySet().stream()
                 .map(host -> Map.<String, Object>of(
-                        "hostname", host.getKey(), "addresses", List.of(host.getValue()), "conditions", Map.of("ready", true)))
+                        "hostname",
+                        host.getKey(),
+                        "addresses",
+                        List.of(host.getValue()),
+                        "conditions",
+                        Map.of("ready", true)))
                 .toList();
         String family = ClientManifests.family(names.ips().firstEntry().getValue());
         Map<String, Object> manifest = OwnedObjects.object(

@@ -1,12 +1,12 @@
 package com.gomomento.valkey.operator.kubernetes.objects;
 
-import com.gomomento.valkey.operator.core.model.StableAddress;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.model.ServiceOptions;
+import com.gomomento.valkey.operator.core.model.StableAddress;
 import com.gomomento.valkey.operator.core.model.Term;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.PodView;
@@ -254,7 +254,9 @@ public final class ClientManifests {
     static Optional<Read> service(KubeObject object) {
         return serviceName(object, (name, suffix) -> suffix.equals(name.suffix()))
                 .map(name -> service(object, name))
-                .or(() -> StableAddress.parse(suffix(object)).map(address -> AddressManifests.service(object, new ClusterKey(object.objectName().namespace(), ownerName(object)), address)));
+                .or(() -> StableAddress.parse(suffix(object))
+                        .map(address -> AddressManifests.service(
+                                object, new ClusterKey(object.objectName().namespace(), ownerName(object)), address)));
     }
 
     private static Read service(KubeObject object, ServiceName name) {

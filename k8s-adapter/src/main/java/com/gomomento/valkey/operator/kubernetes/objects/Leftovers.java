@@ -1,14 +1,14 @@
 package com.gomomento.valkey.operator.kubernetes.objects;
 
-import com.gomomento.valkey.operator.core.observe.ClientObject;
-import com.gomomento.valkey.operator.core.model.StableAddress;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.model.StableAddress;
 import com.gomomento.valkey.operator.core.objects.ClusterNote;
 import com.gomomento.valkey.operator.core.objects.Leftover;
 import com.gomomento.valkey.operator.core.objects.ObjectRef;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
@@ -91,9 +91,10 @@ public final class Leftovers {
                         ? Optional.of(new Leftover.ServerConfig(note(object)))
                         : plainIf(names.apply(key).contains(name));
             case SECRET -> secret(name, key, names.apply(key));
-            case SERVICE -> plainIf(names.apply(key).contains(name) || StableAddress.named(name.name(), key.name()).isPresent());
-            case DISRUPTION_BUDGET, NETWORK_POLICY ->
-                plainIf(names.apply(key).contains(name));
+            case SERVICE ->
+                plainIf(names.apply(key).contains(name)
+                        || StableAddress.named(name.name(), key.name()).isPresent());
+            case DISRUPTION_BUDGET, NETWORK_POLICY -> plainIf(names.apply(key).contains(name));
             case CLUSTER, BACKUP, CLAIM -> Optional.empty();
         };
     }
@@ -103,7 +104,10 @@ public final class Leftovers {
     }
 
     private static boolean isOurSlice(KubeObject slice, String suffix) {
-        return Stream.concat(Stream.of(ServiceName.values()).map(ServiceName::suffix), Stream.of(ClientObject.HostNames.SUFFIX)).anyMatch(own -> suffix.startsWith("-" + own))
+        return Stream.concat(
+                                Stream.of(ServiceName.values()).map(ServiceName::suffix),
+                                Stream.of(ClientObject.HostNames.SUFFIX))
+                        .anyMatch(own -> suffix.startsWith("-" + own))
                 && slice.metadata().has(Map.of("labels", Map.of(ResourceKind.SLICE_MANAGED_BY, ValkeyKind.GROUP)));
     }
 

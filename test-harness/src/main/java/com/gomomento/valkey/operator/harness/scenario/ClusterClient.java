@@ -25,6 +25,10 @@ public final class ClusterClient implements AutoCloseable {
     private final Supplier<List<String>> seeds;
     private final Map<String, RespConnection> connections = new HashMap<>();
     private final Map<Integer, String> addresses = new HashMap<>();
+
+    /** The pod's address behind each connection that was opened by name. */
+    private final Map<String, String> pods = new HashMap<>();
+
     private final Door door;
     private String answeredBy = "";
 
@@ -53,7 +57,7 @@ public final class ClusterClient implements AutoCloseable {
             try {
                 String address = address(slot(key));
                 Reply reply = connection(address).call(command);
-                answeredBy = address;
+                answeredBy = pods.getOrDefault(address, address);
                 if (!(reply instanceof Reply.Failure(String error))) {
                     return reply;
                 }
@@ -72,7 +76,7 @@ public final class ClusterClient implements AutoCloseable {
         }
     }
 
-    /** The address of the server that gave the last answer to {@link #call}. */
+    /** The address of the pod that gave the last answer to {@link #call}. */
     public String answeredBy() {
         return answeredBy;
     }
@@ -223,6 +227,9 @@ public final class ClusterClient implements AutoCloseable {
         if (open == null) {
             open = RespConnection.open(address, door, ANSWER);
             connections.put(address, open);
+            if (address.contains(".svc")) {
+                pods.put(address, open.podAddress().orElse(address));
+            }
         }
         return open;
     }

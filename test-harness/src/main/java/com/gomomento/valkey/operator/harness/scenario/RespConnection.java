@@ -13,6 +13,9 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
@@ -21,6 +24,7 @@ import javax.net.ssl.SSLSocket;
  * operator's client gets wrong must not be wrong here as well. Not shared between threads.
  */
 public final class RespConnection implements AutoCloseable {
+    private static final Pattern OWN_ADDRESS = Pattern.compile(" laddr=([^ ]+):6379 ");
 
     private static final int PORT = 6379;
 
@@ -131,6 +135,12 @@ public final class RespConnection implements AutoCloseable {
         }
         out.write(request.toByteArray());
         out.flush();
+    }
+
+    /** Returns the IP address of the server's pod, also behind a Service; empty if the user may not ask for it. */
+    public Optional<String> podAddress() throws IOException {
+        Matcher own = OWN_ADDRESS.matcher(call("CLIENT", "INFO").words());
+        return own.find() ? Optional.of(own.group(1)) : Optional.empty();
     }
 
     @Override

@@ -14,16 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Takes commands to the primary of their slot. Unlike {@link ClusterClient} it never sends one twice, so a record that has something twice
  * is the cluster's fault. Not shared between threads.
  */
 final class Router implements AutoCloseable {
-
-    private static final Pattern OWN_ADDRESS = Pattern.compile(" laddr=([^ ]+):6379 ");
 
     private final ValkeyClusterHandle cluster;
     private final Door door;
@@ -98,11 +94,9 @@ final class Router implements AutoCloseable {
         }
         RespConnection connection = RespConnection.open(host, door, patience);
         try {
-            Matcher own = OWN_ADDRESS.matcher(connection.call("CLIENT", "INFO").words());
-            if (!own.find()) {
-                throw new IOException(host + " is closed to clients");
-            }
-            Link link = new Link(connection, own.group(1));
+            Link link = new Link(
+                    connection,
+                    connection.podAddress().orElseThrow(() -> new IOException(host + " is closed to clients")));
             links.put(host, link);
             return link;
         } catch (IOException e) {

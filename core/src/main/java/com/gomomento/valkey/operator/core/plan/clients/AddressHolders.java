@@ -57,8 +57,10 @@ final class AddressHolders {
             }
         }
         begun = services.values().stream().anyMatch(ClientObject.Address::held)
-                || situation.live().stream().anyMatch(member -> announced(member).isPresent());
-        // A cluster begins only with all its Services, so that it can still give them up if a quota refuses the last one.
+                || situation.live().stream()
+                        .anyMatch(member -> announced(member).isPresent());
+        // A cluster begins only with all its Services, so that it can still give them up if a quota refuses the last
+        // one.
         if (begun || missing.isEmpty()) {
             situation.views().forEach(view -> view.beliefs().all().forEach(this::note));
             situation.shards().values().forEach(this::shareOut);
@@ -118,7 +120,9 @@ final class AddressHolders {
                         new StableAddress(new ShardId(shard.id().index() + 1), 0))
                 .values());
         for (ClientObject.Address service : ofShard) {
-            if (service.holder().filter(pod -> keeps(pod, service.address(), shard)).isPresent()) {
+            if (service.holder()
+                    .filter(pod -> keeps(pod, service.address(), shard))
+                    .isPresent()) {
                 addresses.put(service.holder().orElseThrow(), service.address());
             } else if (refusal(service.address()).isEmpty()) {
                 free.add(service.address());

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.clients;
 
-import com.gomomento.valkey.operator.core.plan.situation.StableAddresses;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
@@ -11,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.StableAddresses;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -77,7 +77,8 @@ public final class AnnounceRule implements Rule.Repair {
      * Returns the changes of a server that is asked only for the type of its endpoint, because there is no external Service. It may have an
      * outside name from a late command of another operator. Any other name of an adopted pod stays.
      */
-    private static SortedMap<String, String> leftOver(LiveMember member, Map<String, String> wanted, Situation situation) {
+    private static SortedMap<String, String> leftOver(
+            LiveMember member, Map<String, String> wanted, Situation situation) {
         if (hasOutsideName(member)) {
             SortedMap<String, String> changes = new TreeMap<>(wanted);
             changes.remove(Announcement.TYPE);
@@ -85,7 +86,8 @@ public final class AnnounceRule implements Rule.Repair {
         }
         SortedMap<String, String> changes = changes(member, wanted);
         String name = wanted.getOrDefault(Announcement.HOSTNAME, "");
-        if (StableAddresses.in(member.self(), situation).isPresent() && !member.self().hostname().equals(Optional.of(name))) {
+        if (StableAddresses.in(member.self(), situation).isPresent()
+                && !member.self().hostname().equals(Optional.of(name))) {
             changes.put(Announcement.HOSTNAME, name);
         }
         return changes;
@@ -151,7 +153,8 @@ public final class AnnounceRule implements Rule.Repair {
     private static boolean isOutsideNameKnown(Situation situation) {
         return situation.connected().stream()
                 .flatMap(view -> view.beliefs().all().stream())
-                .filter(line -> situation.standingById().containsKey(line.id()) && StableAddresses.in(line, situation).isEmpty())
+                .filter(line -> situation.standingById().containsKey(line.id())
+                        && StableAddresses.in(line, situation).isEmpty())
                 .flatMap(line -> line.hostname().stream())
                 .anyMatch(
                         name -> !name.endsWith("." + situation.spec().resolved().endpointHost()));

@@ -2,9 +2,6 @@ package com.gomomento.valkey.operator.core.plan.clients;
 
 import static com.gomomento.valkey.operator.core.plan.situation.WaitsUntil.waitsUntil;
 
-import com.gomomento.valkey.operator.core.plan.Ledger;
-import com.gomomento.valkey.operator.core.plan.Action;
-import java.time.Duration;
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServiceName;
@@ -13,12 +10,15 @@ import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.ClientAction;
+import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.ServiceNames;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;

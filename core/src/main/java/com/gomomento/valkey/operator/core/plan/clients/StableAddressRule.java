@@ -58,13 +58,15 @@ public final class StableAddressRule implements Rule.Repair {
         Optional<String> givenUp = givenUp(holders, situation).keySet().stream().findFirst();
         if (givenUp.isPresent()) {
             // The Services that it has got would use up the quota that the namespace's applications need.
-            draft.advise("clients are told the addresses of pods, because Kubernetes refuses a Service for a stable address: "
-                    + givenUp.get() + REMEDY);
+            draft.advise(
+                    "clients are told the addresses of pods, because Kubernetes refuses a Service for a stable address: "
+                            + givenUp.get() + REMEDY);
             own(situation).limit(MOST_WRITES).forEach(seen -> draft.actQuietly(deletion(seen)));
         } else if (holders.hasBegun() || hasItsOwnService(situation)) {
             holders.refusal()
-                    .ifPresent(refusal -> draft.advise("some pods may lack a stable address, because Kubernetes refuses a Service: "
-                            + refusal.reason() + REMEDY));
+                    .ifPresent(refusal ->
+                            draft.advise("some pods may lack a stable address, because Kubernetes refuses a Service: "
+                                    + refusal.reason() + REMEDY));
             write(holders, situation, draft);
         }
     }
@@ -72,7 +74,8 @@ public final class StableAddressRule implements Rule.Repair {
     /** Returns the next entry of {@link #GIVEN_UP}. */
     public static Map<String, Instant> givenUp(Situation situation) {
         boolean mayBe = StableAddresses.areWanted(situation)
-                && !(situation.recall(GIVEN_UP).isEmpty() && situation.ledger().refusals().isEmpty());
+                && !(situation.recall(GIVEN_UP).isEmpty()
+                        && situation.ledger().refusals().isEmpty());
         return mayBe ? givenUp(new AddressHolders(situation), situation) : Map.of();
     }
 
@@ -114,10 +117,12 @@ public final class StableAddressRule implements Rule.Repair {
             SortedMap<String, String> ips = new TreeMap<>();
             // The cluster's own name leads to these addresses, too. So those of removed shards are left out.
             holders.wanted().stream()
-                    .filter(service -> situation.shards().containsKey(service.address().shard()))
+                    .filter(service ->
+                            situation.shards().containsKey(service.address().shard()))
                     .forEach(service -> seen.like(service)
                             .flatMap(ClientObjects.Seen::address)
-                            .ifPresent(ip -> ips.put(service.address().of(situation.metadata().key()), ip)));
+                            .ifPresent(ip -> ips.put(
+                                    service.address().of(situation.metadata().key()), ip)));
             if (!ips.isEmpty()) {
                 ensure(new ClientObject.HostNames(ips), situation, draft);
             }
@@ -164,7 +169,8 @@ public final class StableAddressRule implements Rule.Repair {
         // Clients still use the addresses, so these follow failovers until then.
         new AddressHolders(situation)
                 .wanted().stream()
-                        .filter(service -> ClientObjectWrites.seen(situation).like(service).isPresent())
+                        .filter(service ->
+                                ClientObjectWrites.seen(situation).like(service).isPresent())
                         .forEach(service -> ensure(service, situation, draft));
         if (!situation.isStuck()) {
             draft.wakeWhenNoticed();
@@ -173,8 +179,8 @@ public final class StableAddressRule implements Rule.Repair {
 
     private static Stream<ClientObjects.Seen> own(Situation situation) {
         return ClientObjectWrites.seen(situation).byKey().values().stream()
-                .filter(seen ->
-                        seen.object() instanceof ClientObject.Address || seen.object() instanceof ClientObject.HostNames);
+                .filter(seen -> seen.object() instanceof ClientObject.Address
+                        || seen.object() instanceof ClientObject.HostNames);
     }
 
     private static ClientAction deletion(ClientObjects.Seen seen) {

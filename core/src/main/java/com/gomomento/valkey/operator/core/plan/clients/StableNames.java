@@ -26,8 +26,10 @@ final class StableNames {
 
     StableNames(Situation situation) {
         this.situation = situation;
-        this.holders = StableAddresses.areWanted(situation) ? Optional.of(new AddressHolders(situation)) : Optional.empty();
-        this.inUse = holders.isPresent() && situation.live().stream().anyMatch(member -> kept(member).isPresent());
+        this.holders =
+                StableAddresses.areWanted(situation) ? Optional.of(new AddressHolders(situation)) : Optional.empty();
+        this.inUse = holders.isPresent()
+                && situation.live().stream().anyMatch(member -> kept(member).isPresent());
     }
 
     /** True if a server announces its stable address. All servers must then send clients to names. */
@@ -59,7 +61,8 @@ final class StableNames {
                         address.get().host(situation.spec().resolved()))));
         Optional<Ledger.Refusal> refusal = ClientObjectWrites.lastingRefusal(command, situation);
         if (refusal.isPresent()) {
-            if (draft.advice().stream().noneMatch(sentence -> sentence.startsWith("clients are told the address of pod"))) {
+            if (draft.advice().stream()
+                    .noneMatch(sentence -> sentence.startsWith("clients are told the address of pod"))) {
                 draft.advise("clients are told the address of pod " + member.name() + " in place of a stable one: "
                         + refusal.get().reason());
             }
@@ -110,6 +113,7 @@ final class StableNames {
         ClientObjects seen = ClientObjectWrites.seen(situation);
         return seen.like(ClientObject.Address.free(address, Optional.empty())).isPresent()
                 && (situation.spec().tls().isEmpty()
-                        || seen.hostNames().containsKey(address.of(situation.metadata().key())));
+                        || seen.hostNames()
+                                .containsKey(address.of(situation.metadata().key())));
     }
 }

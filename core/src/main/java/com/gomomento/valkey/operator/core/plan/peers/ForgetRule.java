@@ -138,7 +138,8 @@ public final class ForgetRule implements Rule.Repair {
     private static boolean mayBeOurs(MemberBelief line, Situation situation) {
         return situation.members().values().stream()
                 .filter(member -> !member.live() && member.pod().isPresent())
-                .anyMatch(member -> sameAddress(line, member) || situation.missing().isNamedBy(member, line));
+                .anyMatch(member ->
+                        sameAddress(line, member) || situation.missing().isNamedBy(member, line));
     }
 
     private static boolean sameAddress(MemberBelief line, Member member) {

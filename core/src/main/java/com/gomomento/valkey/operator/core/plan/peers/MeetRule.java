@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.peers;
 
-import com.gomomento.valkey.operator.core.plan.situation.StableAddresses;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
@@ -13,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.StableAddresses;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -93,7 +93,8 @@ public final class MeetRule implements Rule.Repair {
             return false;
         }
         return StableAddresses.heldBy(member, situation)
-                .map(address -> StableAddresses.stillLeadsElsewhere(address, member, situation).isPresent())
+                .map(address -> StableAddresses.stillLeadsElsewhere(address, member, situation)
+                        .isPresent())
                 .orElseGet(() -> (situation.spec().tls().isPresent() || StableAddresses.exist(situation))
                         && !member.neverReady()
                         && member.pod().filter(PodView::ready).isEmpty());

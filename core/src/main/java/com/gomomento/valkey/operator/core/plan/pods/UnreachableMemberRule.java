@@ -152,8 +152,8 @@ public final class UnreachableMemberRule implements Rule.Repair {
         Optional<String> ip = member.pod().flatMap(PodView::ip);
         return situation.views().stream()
                 .flatMap(view -> view.beliefs().all().stream())
-                .anyMatch(line ->
-                        situation.missing().isNamedBy(member, line) || (ip.isPresent() && line.ip().equals(ip)));
+                .anyMatch(line -> situation.missing().isNamedBy(member, line)
+                        || (ip.isPresent() && line.ip().equals(ip)));
     }
 
     /**

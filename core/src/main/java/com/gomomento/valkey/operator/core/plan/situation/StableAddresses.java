@@ -46,7 +46,12 @@ public final class StableAddresses {
         }
         return situation.basis() == Situation.Basis.PODS
                 ? exist(situation)
-                : situation.spec().addresses().map(Addresses.STABLE::equals).orElseGet(() -> situation.metadata().annotation(Addresses.NOTE).isPresent());
+                : situation
+                        .spec()
+                        .addresses()
+                        .map(Addresses.STABLE::equals)
+                        .orElseGet(() ->
+                                situation.metadata().annotation(Addresses.NOTE).isPresent());
     }
 
     /** True if the cluster has the Service of at least one address. */
@@ -57,7 +62,8 @@ public final class StableAddresses {
     /** Returns the stable address that a line of a view names. */
     public static Optional<StableAddress> in(MemberBelief line, Situation situation) {
         return line.hostname()
-                .flatMap(host -> StableAddress.named(host, situation.metadata().key().name()));
+                .flatMap(host ->
+                        StableAddress.named(host, situation.metadata().key().name()));
     }
 
     /** Returns the time at which clients no longer reach another pod at this address, if that time has not come. */
@@ -70,7 +76,8 @@ public final class StableAddresses {
 
     /** Returns the time from which a member's address leads to its server, if it has one and that time has not come. */
     public static Optional<Instant> notYetRouted(LiveMember member, Situation situation) {
-        return heldBy(member, situation).flatMap(address -> future(answers(address, member, situation).plus(ROUTING), situation));
+        return heldBy(member, situation)
+                .flatMap(address -> future(answers(address, member, situation).plus(ROUTING), situation));
     }
 
     /** Returns what a live member lacks to take clients over from another, which redirects them to the name that it knows. */

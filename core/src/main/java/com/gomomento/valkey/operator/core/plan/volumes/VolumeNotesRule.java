@@ -1,8 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
-import com.gomomento.valkey.operator.core.plan.situation.StableAddresses;
-import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
@@ -15,6 +14,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.StableAddresses;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.situation.UnwrittenVolumes;
 import com.gomomento.valkey.operator.core.volume.MemberVolume;

@@ -177,8 +177,10 @@ public final class ActionJournal {
             return of(key, CONTROLLER, "deleting object for clients", "kind", object.kind(), "name", name);
         }
         String pods = switch (object) {
-            case ClientObject.EndpointSlice slice -> slice.pods().keySet().stream().map(NodeName::value).collect(Collectors.joining(","));
-            case ClientObject.Address address -> address.pod().map(NodeName::value).orElse("");
+            case ClientObject.EndpointSlice slice ->
+                slice.pods().keySet().stream().map(NodeName::value).collect(Collectors.joining(","));
+            case ClientObject.Address address ->
+                address.pod().map(NodeName::value).orElse("");
             case ClientObject.Service _, ClientObject.HostNames _, ClientObject.Connection _ -> "";
         };
         return of(key, CONTROLLER, "writing object for clients", "kind", object.kind(), "name", name, "pods", pods);

@@ -1,20 +1,18 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
 
-import com.gomomento.valkey.operator.core.objects.ClusterNote;
-import com.gomomento.valkey.operator.core.objects.ObjectView;
-import com.gomomento.valkey.operator.core.volume.VolumeNotes;
-import com.gomomento.valkey.operator.core.volume.Volume;
-import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.access.Binding;
 import com.gomomento.valkey.operator.core.access.BusPolicy;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
 import com.gomomento.valkey.operator.core.declare.DefaultConfig;
 import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.objects.ClusterNote;
 import com.gomomento.valkey.operator.core.objects.Marks;
 import com.gomomento.valkey.operator.core.objects.ObjectRef;
+import com.gomomento.valkey.operator.core.objects.ObjectView;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ObjectAction;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
@@ -23,6 +21,8 @@ import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
 import com.gomomento.valkey.operator.core.port.PasswordPort;
+import com.gomomento.valkey.operator.core.volume.Volume;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +108,10 @@ public final class FirstChoices {
                 && cluster.view().details().clientObjects().isPresent()
                 && owner.addresses().map(Addresses.STABLE::equals).orElseGet(() -> noted || mayBeginStable());
         if (stable != noted) {
-            annotate(mark("whether it has stable addresses", Addresses.NOTE, stable ? Optional.of("true") : Optional.empty()));
+            annotate(mark(
+                    "whether it has stable addresses",
+                    Addresses.NOTE,
+                    stable ? Optional.of("true") : Optional.empty()));
         }
     }
 
@@ -116,14 +119,17 @@ public final class FirstChoices {
     private boolean mayBeginStable() {
         ClusterDeclaration owner = cluster.declaration();
         List<Volume> used = cluster.view().volumes().volumes().values().stream()
-                .filter(volume -> owner.storage().isPresent() && !volume.terminating() && VolumeNotes.has(volume, VolumeNotes.POSITION))
+                .filter(volume -> owner.storage().isPresent()
+                        && !volume.terminating()
+                        && VolumeNotes.has(volume, VolumeNotes.POSITION))
                 .toList();
         if (!cluster.view().clientObjects().addresses().isEmpty()) {
             return true;
         }
         return owner.formedAt().isEmpty()
                 && ObjectView.noteOn(owner).filter(ClusterNote::served).isEmpty()
-                && cluster.view().pods().values().stream().noneMatch(pod -> pod.ip().isPresent())
+                && cluster.view().pods().values().stream()
+                        .noneMatch(pod -> pod.ip().isPresent())
                 && (used.isEmpty() || used.stream().anyMatch(volume -> VolumeNotes.has(volume, Addresses.NOTE)));
     }
 

@@ -1,8 +1,8 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
 
-import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.declare.Authentication;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
@@ -30,7 +30,10 @@ public final class PortNeeds {
                                 seesServices && valkey.standalone().isPresent(),
                                 noServices),
                         new Need(spec.reach().external().isPresent(), seesServices, noServices),
-                        new Need(spec.addresses().equals(Optional.of(Addresses.STABLE)), seesServices, "this program does not support spec.addresses Stable"),
+                        new Need(
+                                spec.addresses().equals(Optional.of(Addresses.STABLE)),
+                                seesServices,
+                                "this program does not support spec.addresses Stable"),
                         new Need(
                                 spec.backup().isPresent() || spec.bootstrap().isPresent(),
                                 kubernetes.backups().isPresent()

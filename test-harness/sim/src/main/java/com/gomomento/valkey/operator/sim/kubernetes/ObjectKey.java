@@ -72,7 +72,8 @@ public record ObjectKey(Kind kind, String namespace, String name) implements Com
     static ObjectKey forClients(ClusterKey cluster, ClientObject object) {
         return switch (object) {
             case ClientObject.Service _, ClientObject.Address _ -> of(Kind.SERVICE, cluster, "-" + object.suffix());
-            case ClientObject.EndpointSlice _, ClientObject.HostNames _ -> of(Kind.SERVICE, cluster, "-" + object.suffix() + ".slice");
+            case ClientObject.EndpointSlice _, ClientObject.HostNames _ ->
+                of(Kind.SERVICE, cluster, "-" + object.suffix() + ".slice");
             case ClientObject.Connection _ -> of(Kind.CONFIG_MAP, cluster, "-" + object.suffix());
         };
     }

@@ -206,6 +206,9 @@ class ConfinementIT {
         String service = "kubernetes.io/service-name: ";
         trial.create(ALLOWED, with(object(SLICE, own), "/metadata/labels", service + "shop-primary"));
         trial.create("slice-service", with(object(SLICE, own), "/metadata/labels", service + "foreign"));
+        String names = "name: shop-addresses, labels: {" + LABEL + ", " + service + "shop}";
+        trial.create(ALLOWED, with(object(SLICE, own), "/metadata", names));
+        trial.create("slice-service", with(object(SLICE + ", ports: [{port: 80}]", own), "/metadata", names));
         trial.patch("slice-service", "endpointslice/leftover", "{metadata: {labels: {" + service + "foreign}}}");
 
         trial.patch("policy-selector", "networkpolicy/leftover", "{spec: {podSelector: {matchLabels: null}}}");

@@ -173,11 +173,14 @@ class ExternalIT {
 
     /** {@code CLUSTER SLOTS} lists a replica only once gossip has told that it has data, which may be seconds after its first sync. */
     private static void assertAnnouncesAddresses(ValkeyClusterHandle cluster) {
+        String inside = "shop-0[abc]\\." + cluster.namespace() + "\\.svc\\.cluster\\.local";
         Patience.until(
                 LIMIT,
-                "all pods to be listed",
-                () -> announced(cluster).size() == cluster.addresses().size());
-        assertThat(announced(cluster).keySet()).containsExactlyInAnyOrderElementsOf(cluster.addresses());
+                "all pods to be listed under stable addresses",
+                () -> announced(cluster).keySet().stream()
+                                .filter(host -> host.matches(inside))
+                                .count()
+                        == cluster.addresses().size());
     }
 
     /** Waits until each pod is announced with its name, and with a port of the Service that leads to it. */

@@ -1,0 +1,258 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.model.Addresses;
+import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.StableAddress;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.note.Announcement;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.reconcile.step.Refusals;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Clients are told only addresses that outlive the pods, and each of those leads to a pod of its shard. */
+class StableAddressesTest {
+    private static final String QUOTA = "exceeded quota: services";
+
+    private final SortedMap<String, ClientObject> objects = new TreeMap<>();
+    private Scene scene = Scene.active(1, 1);
+    private Addresses addresses = Addresses.STABLE;
+    private int mostServices = Integer.MAX_VALUE;
+
+    @Test
+    void namesFitIntoALabelAndAreNoNamesOfPods() {
+        IntStream.range(0, 501).forEach(index -> {
+            StableAddress address = new StableAddress(new ShardId(0), index);
+            assertThat(StableAddress.named(address.of(Scene.KEY) + ".shop.svc", "cache"))
+                    .contains(address);
+        });
+        assertThat(new StableAddress(new ShardId(499), 2).suffix()).isEqualTo("499c");
+        assertThat(List.of("cache-123ab", "cache-01a", "cache-primary", "cache-0", "other-0a"))
+                .allMatch(name -> StableAddress.named(name, "cache").isEmpty());
+    }
+
+    @Test
+    void aRunningServerAnnouncesItsAddressOnlyOnceThatLeadsToIt() {
+        step();
+        step();
+        assertThat(holders())
+                .containsExactly("0a " + primary().name, "0b " + replica().name, "0c free " + primary().name);
+        step();
+        assertThat(primary().hostname).isEmpty();
+
+        settle();
+        assertThat(primary().hostname).contains("cache-0a.shop.svc.cluster.local");
+        assertThat(replica().hostname).contains("cache-0b.shop.svc.cluster.local");
+        assertThat(primary().tells).containsEntry(Announcement.TYPE, Announcement.BY_NAME);
+        assertThat(step().status().state()).isEqualTo(ClusterState.ACTIVE);
+    }
+
+    @Test
+    void theAddressOfADeadPrimaryLeadsToItsHeirAndIsTakenLast() {
+        settle();
+        SceneNode dead = primary();
+        SceneNode heir = replica();
+        dead.died("Error", 137, "");
+        heir.succeeds(dead, scene.nextEpoch());
+        step();
+        assertThat(holders()).containsExactly("0a free " + heir.name, "0b " + heir.name, "0c free " + heir.name);
+
+        SceneNode fresh = scene.add(0, 0);
+        step();
+        assertThat(holders()).contains("0a free " + heir.name, "0c " + fresh.name);
+    }
+
+    /** A client that connected earlier would stay with the primary, and be redirected in a circle after a failover. */
+    @Test
+    void aNewServerJoinsAndTakesOverOnlyUnderItsStableName() {
+        settle();
+        Plans.outdate(scene, primary());
+        SceneNode old = primary();
+        SceneNode successor = scene.add(0, 0);
+        successor.replaces = Optional.of(old.name);
+        step();
+        assertThat(Plans.actions(step(), ValkeyAction.Meet.class)).isEmpty();
+
+        successor.joinedUnder(old);
+        assertThat(Plans.actions(step(), ValkeyAction.Failover.class)).isEmpty();
+        later(Duration.ofSeconds(2));
+        assertThat(Plans.actions(step(), ValkeyAction.Failover.class)).isEmpty();
+        assertThat(successor.hostname).contains("cache-0c.shop.svc.cluster.local");
+        assertThat(Plans.actions(step(), ValkeyAction.Failover.class)).hasSize(1);
+    }
+
+    @Test
+    void aPodThatDoesNotStartGivesItsAddressBack() {
+        settle();
+        SceneNode slow = scene.add(0, 1);
+        slow.phase = PodView.Phase.PENDING;
+        slow.answers = false;
+        slow.noted = false;
+        slow.createdAt = scene.now;
+        step();
+        assertThat(holders()).contains("0c " + slow.name);
+
+        later(Duration.ofSeconds(11));
+        step();
+        assertThat(holders()).contains("0c free " + primary().name);
+    }
+
+    @Test
+    void deletedServicesComeBackForTheServersThatAnnounceThem() {
+        settle();
+        List<String> before = holders();
+        objects.clear();
+
+        assertThat(Plans.actions(step(), ValkeyAction.SetDirectives.class)).isEmpty();
+        assertThat(holders()).isEqualTo(before);
+    }
+
+    @Test
+    void aClusterThatGetsOnlySomeServicesLeavesThemToOthersAndTriesAgainLater() {
+        mostServices = 2;
+        settle();
+        Plan plan = step();
+        assertThat(objects.values()).noneMatch(ClientObject.Address.class::isInstance);
+        assertThat(primary().hostname).isEmpty();
+        assertThat(plan.status().state()).isEqualTo(ClusterState.ACTIVE);
+        assertThat(plan.status().conditions().toString()).contains("clients are told the addresses of pods", QUOTA);
+
+        mostServices = 3;
+        later(Duration.ofMinutes(10));
+        settle();
+        assertThat(primary().hostname).isPresent();
+        assertThat(step().status().conditions().toString()).doesNotContain(QUOTA);
+    }
+
+    @Test
+    void aClusterThatGrowsPastItsQuotaKeepsTheAddressesThatClientsKnow() {
+        settle();
+        List<String> before = holders();
+        mostServices = 3;
+        scene.replicas = 2;
+        SceneNode third = scene.add(0, 2).joinedUnder(primary());
+        third.joined = true;
+        settle();
+
+        assertThat(holders()).startsWith(before.get(0), before.get(1)).endsWith("0c " + third.name);
+        assertThat(step().status().conditions().toString()).contains("some pods may lack a stable address", QUOTA);
+    }
+
+    @Test
+    void theAddressesOfARemovedShardStayForADay() {
+        scene = Scene.active(2, 0);
+        settle();
+        scene = sameTime(Scene.active(1, 0));
+        settle();
+        assertThat(holders()).hasSize(4);
+
+        for (int hour = 0; hour < 24; hour++) {
+            later(Duration.ofHours(1));
+            step();
+        }
+        assertThat(holders()).hasSize(2).allMatch(line -> line.startsWith("0"));
+    }
+
+    @Test
+    void theServicesGoOnlyAfterTheServersHaveGoneBackToTheirPods() {
+        settle();
+        addresses = Addresses.POD;
+
+        assertThat(Plans.actions(step(), ClientAction.Delete.class)).isEmpty();
+        assertThat(primary().hostname).contains(primary().name + ".cache.shop.svc.cluster.local");
+        assertThat(primary().tells).containsEntry(Announcement.TYPE, Announcement.BY_ADDRESS);
+        step();
+        assertThat(holders()).isEmpty();
+    }
+
+    private Scene sameTime(Scene other) {
+        other.now = scene.now;
+        other.ledger = scene.ledger;
+        return other;
+    }
+
+    private SceneNode primary() {
+        return scene.nodes.getFirst();
+    }
+
+    private SceneNode replica() {
+        return scene.nodes.get(1);
+    }
+
+    private List<String> holders() {
+        return seen().addresses().stream()
+                .map(service -> service.suffix()
+                        + (service.held() ? " " : " free ")
+                        + service.pod().orElseThrow())
+                .toList();
+    }
+
+    private void settle() {
+        for (int second = 0; second < 10; second++) {
+            step();
+            later(Duration.ofSeconds(1));
+        }
+    }
+
+    private void later(Duration time) {
+        scene.now = scene.now.plus(time);
+    }
+
+    private ClientObjects seen() {
+        return ClientObjects.of(objects.values().stream()
+                .map(object -> new ClientObjects.Seen(object, "uid", "1", true, Optional.of("10.96.0.9")))
+                .toList());
+    }
+
+    /** Plans, and carries out what concerns addresses. */
+    private Plan step() {
+        Scene.Input input = scene.input();
+        Observation plain = input.observation();
+        Plan plan = Planner.plan(
+                input.declaration().withAddresses(Optional.of(addresses)),
+                input.resolution(),
+                new Observation(plain.kubernetes().withClientObjects(seen()), plain.reports()),
+                input.published(),
+                scene.ledger,
+                scene.now);
+        scene.ledger = Refusals.noteIn(plan.ledger(), Map.of(), scene.now);
+        Plans.actions(plan, ClientAction.class).forEach(this::write);
+        for (ValkeyAction.SetDirectives set : Plans.actions(plan, ValkeyAction.SetDirectives.class)) {
+            SceneNode node = scene.node(set.node());
+            Optional.ofNullable(set.changes().get(Announcement.TYPE))
+                    .ifPresent(type -> node.tells.put(Announcement.TYPE, type));
+            node.hostname = Optional.ofNullable(set.changes().get(Announcement.HOSTNAME))
+                    .or(() -> node.hostname);
+        }
+        return plan;
+    }
+
+    private void write(ClientAction action) {
+        String key = action.object().key();
+        if (action instanceof ClientAction.Delete) {
+            objects.remove(key);
+        } else if (action.object() instanceof ClientObject.Address
+                && !objects.containsKey(key)
+                && seen().addresses().size() >= mostServices) {
+            scene.ledger =
+                    Refusals.noteIn(scene.ledger, Map.of(action.key(), new ActionResult.Rejected(QUOTA)), scene.now);
+        } else {
+            objects.put(key, action.object());
+            scene.ledger = Refusals.noteIn(scene.ledger, Map.of(action.key(), new ActionResult.Applied()), scene.now);
+        }
+    }
+}

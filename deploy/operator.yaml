@@ -193,6 +193,19 @@ rules:
     resources: [valkeyclusters, valkeyclusters/scale, valkeybackups]
     verbs: [create, update, patch, delete, deletecollection]
 ---
+# Becomes a part of the role of a Service Binding controller, which finds a cluster's Secret in status.binding.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: valkey-service-binding
+  labels:
+    app.kubernetes.io/name: valkey-operator
+    servicebinding.io/controller: "true"
+rules:
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeyclusters]
+    verbs: [get, list, watch]
+---
 # Refuses at kubectl apply the values of spec.valkey and spec.resources that the schemas can't. Without it, they make clusters Invalid.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -121,3 +121,14 @@ rules:
   - apiGroups: [valkey.gomomento.com]
     resources: [valkeyclusters, valkeyclusters/scale, valkeybackups]
     verbs: [create, update, patch, delete, deletecollection]
+---
+# Becomes a part of the role of a Service Binding controller, which finds a cluster's Secret in status.binding.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: valkey-service-binding
+  {{- include "valkey-operator.metadata" (list . (dict "labels" (dict "servicebinding.io/controller" "true"))) }}
+rules:
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeyclusters]
+    verbs: [get, list, watch]

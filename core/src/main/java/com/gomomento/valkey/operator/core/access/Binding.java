@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.access;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.model.AclUser;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.secret.PasswordBytes;
 import java.util.HexFormat;
@@ -9,7 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The content of the Secret from which applications take the address and the password. Its keys are those of the Service Binding specification. */
+/** The content of the Secret from which applications take the address and the password. Its keys are those of the Service Binding specification and of Spring Cloud Bindings. */
 public final class Binding {
 
     /** Client libraries and Spring Cloud Bindings know this word, and only some of them know {@code valkey}. */
@@ -25,7 +26,8 @@ public final class Binding {
      * @param password a character for each byte. A line break at its end is left out, because servers accept both forms.
      * @param authorities the CAs that clients are to trust; empty without TLS
      */
-    public static Catalog.Secret of(String host, int port, SecretText password, Optional<String> authorities) {
+    public static Catalog.Secret of(
+            ClusterMode mode, String host, int port, SecretText password, Optional<String> authorities) {
         String plain = PasswordBytes.withoutLineBreak(password.reveal());
         String scheme = authorities.isPresent() ? TYPE + "s" : TYPE;
         SortedMap<String, String> data = new TreeMap<>();
@@ -34,8 +36,17 @@ public final class Binding {
         data.put("port", Integer.toString(port));
         data.put("username", AclUser.DEFAULT);
         data.put(SecretText.PASSWORD_KEY, plain);
-        data.put("uri", scheme + "://" + AclUser.DEFAULT + ":" + percentEncoded(plain) + "@" + host + ":" + port);
-        authorities.ifPresent(pem -> data.put("ca.crt", pem));
+        String uri = scheme + "://" + AclUser.DEFAULT + ":" + percentEncoded(plain) + "@" + host + ":" + port;
+        data.put("uri", uri);
+        // Spring turns TLS on for this URL. It also reads a key ssl, but Spring Boot 3 does not start with one.
+        data.put("url", uri);
+        if (mode == ClusterMode.CLUSTER) {
+            data.put("cluster.nodes", host + ":" + port);
+        }
+        authorities.ifPresent(pem -> {
+            data.put("ca.crt", pem);
+            data.put("certificates", pem);
+        });
         return new Catalog.Secret(data);
     }
 

@@ -81,9 +81,12 @@ final class AccessRules {
         }
         checkGracePeriod("spec.password has gracePeriodSeconds ", password.gracePeriodSeconds());
         UserDeclaration.SecretKey source = password.source(cluster);
-        if (source.name().equals(Password.bindingSecret(cluster))) {
-            problems.add("spec.password.secretRef names Secret '" + source.name()
-                    + "', but the operator writes the Secret of that name; keep the password in another Secret");
+        password.secret().faults("spec.password.secret", cluster).forEach(problems::add);
+        String written = password.secret().usable(cluster).name().orElse(Password.defaultBindingSecret(cluster));
+        if (source.name().equals(written)) {
+            problems.add(
+                    "spec.password.secretRef names Secret '" + source.name()
+                            + "', but the operator writes the Secret of that name; keep the password in another Secret, or set spec.password.secret.name to another name");
             return;
         }
         String field = password.secretRef().isPresent() ? "spec.password.secretRef" : "spec.password";

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.declare;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.objects.Metadata;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,11 +12,12 @@ import java.util.Optional;
  *
  * @param secretRef where the user keeps the password; empty if the operator generates it
  * @param gracePeriodSeconds how long the previous password stays valid after a change
+ * @param secret shapes the Secret for applications
  */
-public record Password(Optional<UserDeclaration.SecretKey> secretRef, long gracePeriodSeconds) {
+public record Password(Optional<UserDeclaration.SecretKey> secretRef, long gracePeriodSeconds, SecretTemplate secret) {
 
     /** The operator generates the password, and a changed one stays valid for an hour. */
-    public static final Password GENERATED = new Password(Optional.empty(), 3600);
+    public static final Password GENERATED = new Password(Optional.empty(), 3600, SecretTemplate.NONE);
 
     /** The operator sets this annotation on a ValkeyCluster that has a generated password without {@code spec.password}. */
     public static final String IMPLIED = SpecResolver.RESERVED_PREFIX + "password";
@@ -48,8 +50,24 @@ public record Password(Optional<UserDeclaration.SecretKey> secretRef, long grace
     }
 
     /** Returns the name of the Secret from which applications take the address and the password. */
-    public static String bindingSecret(ClusterKey cluster) {
+    public static String bindingSecret(ClusterDeclaration cluster) {
+        return template(cluster).name().orElseGet(() -> defaultBindingSecret(cluster.key()));
+    }
+
+    /** Returns the name of that Secret if the spec names none. */
+    public static String defaultBindingSecret(ClusterKey cluster) {
         return cluster.name() + "-app";
+    }
+
+    /** Returns the labels and annotations that the spec asks for on that Secret. */
+    public static Metadata bindingMetadata(ClusterDeclaration cluster) {
+        return cluster.conventions().usable().common().with(template(cluster).metadata());
+    }
+
+    private static SecretTemplate template(ClusterDeclaration cluster) {
+        return cluster.password()
+                .map(password -> password.secret().usable(cluster.key()))
+                .orElse(SecretTemplate.NONE);
     }
 
     /** Returns where the present password is. */

@@ -41,9 +41,14 @@ public record Conventions(Metadata common) {
 
     /** Returns a sentence for each value that can't be used. */
     public List<String> faults() {
+        return faults(common, "spec.commonLabels", "spec.commonAnnotations");
+    }
+
+    /** Returns a sentence for each value that can't be used in the two fields with these paths. */
+    public static List<String> faults(Metadata metadata, String labelsField, String annotationsField) {
         List<String> faults = new ArrayList<>();
-        addFaults(faults, "spec.commonLabels", common.labels(), true);
-        addFaults(faults, "spec.commonAnnotations", common.annotations(), false);
+        addFaults(faults, labelsField, metadata.labels(), true);
+        addFaults(faults, annotationsField, metadata.annotations(), false);
         return List.copyOf(faults);
     }
 

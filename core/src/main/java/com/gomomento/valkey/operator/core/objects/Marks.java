@@ -27,6 +27,9 @@ public record Marks(
     private static final String LABELS = Markers.PREFIX + "common-labels";
     private static final String ANNOTATIONS = Markers.PREFIX + "common-annotations";
 
+    /** The Secret for applications also lists the names from its own fields. */
+    private static final int MOST_LISTED = 2 * Conventions.MOST;
+
     /** Copies the maps. */
     public Marks {
         labels = Check.sortedCopy(labels);
@@ -45,8 +48,8 @@ public record Marks(
 
     private static SortedMap<String, Optional<String>> listed(String list, Map<String, String> values, Metadata all) {
         SortedMap<String, Optional<String>> listed = new TreeMap<>();
-        Stream.of(all.annotations().getOrDefault(list, "").split(",", Conventions.MOST + 1))
-                .limit(Conventions.MOST)
+        Stream.of(all.annotations().getOrDefault(list, "").split(",", MOST_LISTED + 1))
+                .limit(MOST_LISTED)
                 .filter(name -> !name.isEmpty() && !Conventions.isReserved(name))
                 .forEach(name -> listed.put(name, Optional.ofNullable(values.get(name))));
         return listed;

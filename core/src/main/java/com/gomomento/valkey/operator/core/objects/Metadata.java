@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.Check;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Labels and annotations that objects are to have. */
 public record Metadata(SortedMap<String, String> labels, SortedMap<String, String> annotations) {
@@ -30,6 +31,14 @@ public record Metadata(SortedMap<String, String> labels, SortedMap<String, Strin
                     "argocd.argoproj.io/compare-options", "IgnoreExtraneous",
                     "argocd.argoproj.io/sync-options", "Prune=false,Delete=false"));
 
+    /**
+     * Matches the names by which Reflector, kubernetes-replicator, Config Syncer, Synator, the Hierarchical Namespace Controller and their
+     * like are told to copy a Secret. Only the prefix of a name counts, because a policy may demand a label such as {@code replication-tier}.
+     */
+    private static final Pattern COPIES_SECRETS = Pattern.compile(
+            "[^/]*(reflect|replicat|mirror|kubed\\.|syncer|synator|secret-?(sync|cop)|clustersecret)[^/]*/.*"
+                    + "|propagate\\.hnc\\.x-k8s\\.io/(all|select|treeSelect)");
+
     /** Copies the maps. */
     public Metadata {
         labels = Check.sortedCopy(labels);
@@ -55,6 +64,24 @@ public record Metadata(SortedMap<String, String> labels, SortedMap<String, Strin
     /** True if it has no label and no annotation. */
     public boolean isEmpty() {
         return labels.isEmpty() && annotations.isEmpty();
+    }
+
+    /** Returns a copy with the entries of {@code first}, which replace those of the same names. */
+    public Metadata with(Metadata first) {
+        SortedMap<String, String> allLabels = new TreeMap<>(labels);
+        SortedMap<String, String> allAnnotations = new TreeMap<>(annotations);
+        allLabels.putAll(first.labels);
+        allAnnotations.putAll(first.annotations);
+        return new Metadata(allLabels, allAnnotations);
+    }
+
+    /** Returns a copy without what would have another tool copy the Secret, with the operator's own passwords or the servers' key. */
+    public Metadata forInternalSecret() {
+        SortedMap<String, String> otherLabels = new TreeMap<>(labels);
+        SortedMap<String, String> otherAnnotations = new TreeMap<>(annotations);
+        otherLabels.keySet().removeIf(COPIES_SECRETS.asMatchPredicate());
+        otherAnnotations.keySet().removeIf(COPIES_SECRETS.asMatchPredicate());
+        return new Metadata(otherLabels, otherAnnotations);
     }
 
     /** Returns a copy without the names that {@code other} has. */

@@ -2,6 +2,9 @@ package com.gomomento.valkey.operator.core.observe;
 
 import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.objects.ObjectView;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
@@ -9,6 +12,8 @@ import com.gomomento.valkey.operator.core.volume.VolumeView;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Further objects that a cluster owns. Begin with {@link #NONE}, and add what is known.
@@ -20,7 +25,7 @@ import java.util.Optional;
  * @param readerImage the image of the pods that read volumes; empty if it is unknown, or if the adapter runs no {@linkplain VolumeReader#isTrial trial}
  *     of it
  * @param onlyOperator true if it is known that no second operator runs
- * @param binding the data of the Secret for applications, if the cluster owns one
+ * @param bindings the data of the Secrets for applications that the cluster owns, by name. There are two while the name changes.
  * @param ownsPassword true if the cluster owns the Secret with its generated password, so that both are deleted together
  * @param shutDown the members whose pods were seen to {@linkplain PodView#hasShutDown shut down}. A pod shows that only for a moment before it is gone.
  * @param sharedServices the Services that would send the clients of other servers to new pods of this cluster. An adapter looks only before the first
@@ -36,7 +41,7 @@ public record ViewDetails(
         Optional<ObjectView> objects,
         Optional<String> readerImage,
         boolean onlyOperator,
-        Optional<Catalog.Secret> binding,
+        SortedMap<String, Catalog.Secret> bindings,
         boolean ownsPassword,
         List<NodeName> shutDown,
         List<String> sharedServices,
@@ -45,15 +50,29 @@ public record ViewDetails(
 
     /** The adapter supports none of these objects. */
     public static final ViewDetails NONE = ViewDetailsBuilder.builder()
+            .bindings(new TreeMap<>())
             .shutDown(List.of())
             .sharedServices(List.of())
             .takenServices(List.of())
             .build();
 
-    /** Copies the lists. */
+    /** Copies the collections. */
     public ViewDetails {
+        bindings = Check.sortedCopy(bindings);
         shutDown = List.copyOf(shutDown);
         sharedServices = List.copyOf(sharedServices);
         takenServices = List.copyOf(takenServices);
+    }
+
+    /** Returns the name of the Secret from which applications read now. That is an earlier name until the wanted Secret is written. */
+    public Optional<String> bindingName(ClusterDeclaration cluster) {
+        return Optional.of(Password.bindingSecret(cluster))
+                .filter(bindings::containsKey)
+                .or(() -> bindings.keySet().stream().findFirst());
+    }
+
+    /** Returns the data of the Secret that {@link #bindingName} names. */
+    public Optional<Catalog.Secret> binding(ClusterDeclaration cluster) {
+        return bindingName(cluster).map(bindings::get);
     }
 }

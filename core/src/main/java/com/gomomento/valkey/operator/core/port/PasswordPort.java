@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * Writes the two Secrets of {@code spec.password}. Each write can be repeated. An adapter that has this port also fills
- * {@code ViewDetails.binding} and {@code ViewDetails.ownsPassword}.
+ * {@code ViewDetails.bindings} and {@code ViewDetails.ownsPassword}.
  */
 public interface PasswordPort {
 
@@ -26,9 +26,9 @@ public interface PasswordPort {
     /** Makes the cluster the owner of that Secret, or takes that owner away. It refuses a Secret that the operator did not create. */
     ActionResult ownPassword(ClusterDeclaration owner, boolean owned);
 
-    /** Creates or changes the Secret {@link Password#bindingSecret}, which the cluster owns. */
-    ActionResult writeBinding(ClusterDeclaration owner, Catalog.Secret content);
+    /** Creates or changes the Secret for applications with this name, which the cluster owns. */
+    ActionResult writeBinding(ClusterDeclaration owner, String name, Catalog.Secret content);
 
     /** Deletes that Secret, if the cluster owns it. */
-    ActionResult deleteBinding(ClusterDeclaration owner);
+    ActionResult deleteBinding(ClusterDeclaration owner, String name);
 }

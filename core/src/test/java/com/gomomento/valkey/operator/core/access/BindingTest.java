@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,12 @@ class BindingTest {
 
     private static Map<String, String> of(String password, Optional<String> authorities) {
         String bytes = new String(password.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-        return Binding.of("shop-primary.shop.svc.cluster.local", 6379, SecretText.of(bytes), authorities)
+        return Binding.of(
+                        ClusterMode.STANDALONE,
+                        "shop-primary.shop.svc.cluster.local",
+                        6379,
+                        SecretText.of(bytes),
+                        authorities)
                 .data();
     }
 
@@ -33,7 +39,7 @@ class BindingTest {
     @Test
     void theLineBreakOfAFileIsLeftOut() {
         assertThat(of("word\r\n", Optional.empty()))
-                .containsOnlyKeys("type", "host", "port", "username", "password", "uri")
+                .containsOnlyKeys("type", "host", "port", "username", "password", "uri", "url")
                 .containsEntry("password", "word")
                 .containsEntry("uri", "redis://default:word@shop-primary.shop.svc.cluster.local:6379");
     }
@@ -42,7 +48,14 @@ class BindingTest {
     void tlsChangesTheSchemeAndAddsTheCas() {
         Map<String, String> data = of("word", Optional.of("PEM"));
 
-        assertThat(data).containsEntry("ca.crt", "PEM");
-        assertThat(data.get("uri")).startsWith("rediss://");
+        assertThat(data).containsEntry("ca.crt", "PEM").containsEntry("certificates", "PEM");
+        assertThat(data.get("uri")).startsWith("rediss://").isEqualTo(data.get("url"));
+    }
+
+    @Test
+    void springLearnsThatAClusterIsSharded() {
+        assertThat(Binding.of(ClusterMode.CLUSTER, "shop", 6379, SecretText.of("word"), Optional.empty())
+                        .data())
+                .containsEntry("cluster.nodes", "shop:6379");
     }
 }

@@ -121,7 +121,7 @@ public final class ClusterObserver {
                     .withDetails(ViewDetails.NONE
                             .withClientObjects(Optional.of(mirror.clientObjects(declaration)))
                             .withShutDown(mirror.shutDown.among(records.values()))
-                            .withBinding(own(mirror.secrets, Names.binding(key), uid, SecretSeen::binding))
+                            .withBindings(bindings(declaration))
                             .withOwnsPassword(own(mirror.secrets, Names.generatedPassword(key), uid, Optional::of)
                                     .isPresent()));
             // An object may have been left out while the others were read.
@@ -143,6 +143,16 @@ public final class ClusterObserver {
         }
     }
 
+    private SortedMap<String, Catalog.Secret> bindings(ClusterDeclaration cluster) {
+        SortedMap<String, Catalog.Secret> bindings = new TreeMap<>();
+        for (Cached<SecretSeen> secret : mirror.secrets.ownedBy(cluster.key().namespace(), cluster.uid())) {
+            secret.value()
+                    .binding()
+                    .ifPresent(data -> bindings.put(secret.name().name(), data));
+        }
+        return bindings;
+    }
+
     /** Returns the names under which a cluster has objects of a kind, other than members and EndpointSlices. */
     public static List<ObjectName> reads(ResourceKind kind, ClusterKey key) {
         return switch (kind) {
@@ -157,7 +167,7 @@ public final class ClusterObserver {
             case SECRET ->
                 Stream.concat(
                                 internalSecrets(key).stream(),
-                                Stream.of(Names.binding(key), Names.generatedPassword(key)))
+                                Stream.of(Names.defaultBinding(key), Names.generatedPassword(key)))
                         .toList();
             case CLUSTER, NODE, POD, MOVER, CLAIM, BACKUP, ENDPOINT_SLICE, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE ->
                 List.of();

@@ -50,7 +50,8 @@ public final class Leftovers {
         ObjectRef ref = new ObjectRef(kind, name.name(), object.uid(), object.resourceVersion());
         return metadata.at("labels")
                 .text(kind == ObjectRef.Kind.MOVER ? MoverPod.MOVER_OF : Markers.INSTANCE)
-                .filter(cluster -> !name.namespace().isEmpty() && name.name().startsWith(cluster))
+                .filter(cluster -> !name.namespace().isEmpty()
+                        && (name.name().startsWith(cluster) || OwnedObjects.isBinding(object)))
                 .map(cluster -> new ClusterKey(name.namespace(), cluster))
                 .filter(key -> kind == ObjectRef.Kind.MOVER || metadata.has(Map.of("labels", Markers.labels(key))))
                 .flatMap(key -> content(kind, object, key, names)
@@ -74,7 +75,6 @@ public final class Leftovers {
     private static Optional<Leftover.Content> content(
             ObjectRef.Kind kind, KubeObject object, ClusterKey key, Function<ClusterKey, List<ObjectName>> names) {
         ObjectName name = object.objectName();
-        String suffix = name.name().substring(key.name().length());
         return switch (kind) {
             case POD -> pod(object, key);
             case NODE ->
@@ -83,12 +83,13 @@ public final class Leftovers {
                         : Optional.empty();
             case MOVER ->
                 plainIf(VolumeReaderPods.read(object).isPresent() || isOfMover(name, user -> Names.mover(key, user)));
-            case ENDPOINT_SLICE -> plainIf(isOurSlice(object, suffix));
+            case ENDPOINT_SLICE ->
+                plainIf(isOurSlice(object, name.name().substring(key.name().length())));
             case CONFIG_MAP ->
                 name.equals(Names.serverConfig(key))
                         ? Optional.of(new Leftover.ServerConfig(note(object)))
                         : plainIf(names.apply(key).contains(name));
-            case SECRET -> secret(name, key, names.apply(key));
+            case SECRET -> plainIf(OwnedObjects.isBinding(object)).or(() -> secret(name, key, names.apply(key)));
             case SERVICE, DISRUPTION_BUDGET, NETWORK_POLICY ->
                 plainIf(names.apply(key).contains(name));
             case CLUSTER, BACKUP, CLAIM -> Optional.empty();

@@ -96,7 +96,7 @@ public final class MirrorEntries {
      * @param missing the keys that the Secret should have but hasn't
      * @param rotation what the {@code -internal-rotation} Secret has
      * @param certificates what the {@code -tls-mounted} Secret has
-     * @param binding what the {@code -app} Secret has
+     * @param binding what a Secret for applications has
      */
     public record SecretSeen(
             Optional<Credentials> credentials,
@@ -229,7 +229,7 @@ public final class MirrorEntries {
                 .flatMap(users -> secretText(data, Names.REPLICATION_KEY)
                         .map(replication -> new AclFile(users, replication, further)));
         List<String> missing = Names.keysOfSecret(object.objectName().name()).stream()
-                .filter(key -> secretText(data, key).isEmpty())
+                .filter(key -> secretText(data, key).isEmpty() && !OwnedObjects.isBinding(object))
                 .toList();
         Catalog.Secret whole = wholeSecret(object);
         return new SecretSeen(
@@ -239,7 +239,7 @@ public final class MirrorEntries {
                 credentials(data, Names.PREVIOUS)
                         .flatMap(previous -> credentials.map(next -> new Rotation(previous, next))),
                 MountedCertificates.of(whole.data()),
-                object.hasText("type", OwnedObjects.BINDING_TYPE) ? Optional.of(whole) : Optional.empty());
+                OwnedObjects.isBinding(object) ? Optional.of(whole) : Optional.empty());
     }
 
     public static Catalog.Secret wholeSecret(KubeObject object) {

@@ -64,8 +64,8 @@ public final class Names {
         return new ObjectName(key.namespace(), Password.generatedSecret(key));
     }
 
-    public static ObjectName binding(ClusterKey key) {
-        return new ObjectName(key.namespace(), Password.bindingSecret(key));
+    public static ObjectName defaultBinding(ClusterKey key) {
+        return new ObjectName(key.namespace(), Password.defaultBindingSecret(key));
     }
 
     /** The Secret from which exporters in pods of earlier releases read their password. Nothing writes it any more. */

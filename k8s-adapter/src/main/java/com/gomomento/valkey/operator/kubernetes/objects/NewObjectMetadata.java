@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.kubernetes.objects;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.objects.Marks;
 import com.gomomento.valkey.operator.core.objects.Metadata;
 import com.gomomento.valkey.operator.core.objects.ObjectRef;
@@ -25,7 +26,7 @@ public final class NewObjectMetadata {
         Metadata own = kind.isPod()
                 ? new Metadata(owner.podOptions().labels(), owner.podAnnotations())
                 : Metadata.of(Map.of(), annotations);
-        Marks.Change common = Marks.NONE.towards(owner.conventions().usable().common(), own);
+        Marks.Change common = Marks.NONE.towards(wanted(kind, owner, manifest), own);
         common.labels().forEach((name, value) -> labels.put(name, value.orElseThrow()));
         common.annotations().forEach((name, value) -> annotations.put(name, value.orElseThrow()));
         Metadata.defaults(kind).labels().forEach((name, value) -> labels.putIfAbsent(name, value));
@@ -37,6 +38,16 @@ public final class NewObjectMetadata {
         Map<String, Object> stamped = new TreeMap<>(manifest);
         stamped.put("metadata", metadata);
         return stamped;
+    }
+
+    private static Metadata wanted(ObjectRef.Kind kind, ClusterDeclaration owner, Map<String, ?> manifest) {
+        Metadata common = owner.conventions().usable().common();
+        if (kind != ObjectRef.Kind.SECRET) {
+            return common;
+        }
+        return OwnedObjects.BINDING_TYPE.equals(manifest.get("type"))
+                ? Password.bindingMetadata(owner)
+                : common.forInternalSecret();
     }
 
     /** Returns what the core calls a kind; empty for one that the operator never writes. */

@@ -44,6 +44,9 @@ public final class OwnedObjects {
     /** The Service Binding specification asks for this type of Secret. */
     static final String BINDING_TYPE = "servicebinding.io/" + Binding.TYPE;
 
+    /** The annotation with the name under which the operator has written a Secret for applications. */
+    private static final String WRITTEN_AS = Markers.PREFIX + "written-as";
+
     private static final String CLIENT_PORT_NAME = "client";
     private static final String BUS_PORT_NAME = "bus";
 
@@ -152,10 +155,32 @@ public final class OwnedObjects {
     }
 
     /** The Secret for applications. */
-    public static Secret binding(ClusterDeclaration owner, Catalog.Secret content) {
-        return secret(owner, Names.binding(owner.key()), encoded(content.data()))
+    public static Secret binding(ClusterDeclaration owner, String name, Catalog.Secret content) {
+        return secret(owner, new ObjectName(owner.key().namespace(), name), encoded(content.data()))
                 .withType(BINDING_TYPE)
+                .editMetadata()
+                .addToAnnotations(WRITTEN_AS, name)
+                .endMetadata()
                 .build();
+    }
+
+    /** True for a Secret that {@link #binding} has made. A user's copy under another name is none, and so it is never deleted. */
+    static boolean isBinding(KubeObject secret) {
+        String name = secret.objectName().name();
+        return secret.hasText("type", BINDING_TYPE)
+                && secret.metadata()
+                        .at("annotations")
+                        .text(WRITTEN_AS)
+                        .map(name::equals)
+                        .orElseGet(() -> hasDefaultBindingName(secret));
+    }
+
+    private static boolean hasDefaultBindingName(KubeObject secret) {
+        return secret.metadata().objects("ownerReferences").stream()
+                .flatMap(owner -> owner.text("name").stream())
+                .map(cluster ->
+                        Names.defaultBinding(new ClusterKey(secret.objectName().namespace(), cluster)))
+                .anyMatch(secret.objectName()::equals);
     }
 
     /** Returns a Secret of the type Opaque. The values of {@code data} are in Base64. */

@@ -4,7 +4,9 @@ import com.gomomento.valkey.operator.core.declare.AllowedOverrides;
 import com.gomomento.valkey.operator.core.declare.DefaultConfig;
 import com.gomomento.valkey.operator.core.declare.Overrides;
 import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.declare.SecretTemplate;
 import com.gomomento.valkey.operator.core.model.CpuLimit;
+import com.gomomento.valkey.operator.core.objects.Metadata;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -59,6 +61,13 @@ final class OverrideFields {
                 password.has("secretRef")
                         ? Optional.of(ResourceDecoder.readSecretKey(password.object("secretRef")))
                         : Optional.empty(),
-                password.wholeNumber("gracePeriodSeconds").orElse(Password.GENERATED.gracePeriodSeconds())));
+                password.wholeNumber("gracePeriodSeconds").orElse(Password.GENERATED.gracePeriodSeconds()),
+                template(password.object("secret"))));
+    }
+
+    private static SecretTemplate template(Fields secret) {
+        return new SecretTemplate(
+                secret.text("name").filter(name -> !name.isEmpty()),
+                new Metadata(secret.textMap("labels"), secret.textMap("annotations")));
     }
 }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.kubernetes.watch;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.objects.ClusterNote;
 import com.gomomento.valkey.operator.core.objects.Leftover;
@@ -99,7 +100,7 @@ public record ObjectViews(ApiServer api, Mirror mirror, Watches watches) {
     public KubernetesView addTo(KubernetesView view, ClusterDeclaration cluster, Left left) {
         ClusterKey key = cluster.key();
         List<ObjectView.Marked> marked = new ArrayList<>();
-        boolean all = !cluster.conventions().common().isEmpty();
+        boolean all = !Password.bindingMetadata(cluster).isEmpty();
         BiConsumer<ResourceKind, Cached<?>> add = (kind, object) -> {
             boolean unwanted = kind == ResourceKind.DISRUPTION_BUDGET && !cluster.managedBudget();
             if (all || unwanted || object.common().isPresent()) {
@@ -110,6 +111,11 @@ public record ObjectViews(ApiServer api, Mirror mirror, Watches watches) {
         };
         OWNED.forEach(kind ->
                 mirror.of(kind).ownedBy(key.namespace(), cluster.uid()).forEach(object -> add.accept(kind, object)));
+        // The password of retained volumes has no owner, but it must lose an annotation that the spec has lost.
+        mirror.secrets
+                .get(Names.generatedPassword(key))
+                .filter(secret -> secret.owner().isEmpty() && secret.common().isPresent())
+                .ifPresent(secret -> add.accept(ResourceKind.SECRET, secret));
         view.volumes().volumes().values().stream()
                 .filter(volume -> VolumeNotes.text(volume, VolumeNotes.CLUSTER).equals(cluster.uid()))
                 .flatMap(volume -> mirror.claims.get(new ObjectName(key.namespace(), volume.name())).stream())

@@ -75,12 +75,13 @@ public record PasswordWriter(OwnedWriter writer) implements PasswordPort {
     }
 
     @Override
-    public ActionResult writeBinding(ClusterDeclaration owner, Catalog.Secret content) {
-        return writer.apply(ResourceKind.SECRET, owner, OwnedObjects.binding(owner, content));
+    public ActionResult writeBinding(ClusterDeclaration owner, String name, Catalog.Secret content) {
+        return writer.apply(ResourceKind.SECRET, owner, OwnedObjects.binding(owner, name, content));
     }
 
     @Override
-    public ActionResult deleteBinding(ClusterDeclaration owner) {
-        return writer.deleteOwn(ResourceKind.SECRET, owner, Names.binding(owner.key()));
+    public ActionResult deleteBinding(ClusterDeclaration owner, String name) {
+        return writer.deleteOwn(
+                ResourceKind.SECRET, owner, new ObjectName(owner.key().namespace(), name));
     }
 }

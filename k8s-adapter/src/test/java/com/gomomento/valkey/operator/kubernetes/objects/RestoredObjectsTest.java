@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.Store;
+import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.declare.SecretTemplate;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.PodOptions;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.objects.Conventions;
 import com.gomomento.valkey.operator.core.objects.Leftover;
@@ -23,6 +27,7 @@ import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.Models;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.resource.BackupEncoder;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -74,6 +79,48 @@ class RestoredObjectsTest {
                         ResourceKind.SECRET,
                         restored(secret, Map.of("ownerReferences", List.of(Map.of("kind", "Other"))))))
                 .isEmpty();
+    }
+
+    /** A copy that counted as the cluster's own would be deleted, as the Secret of an earlier name is. */
+    @Test
+    void aSecretForApplicationsIsALeftoverUnderAnyNameButItsCopyIsNone() throws IOException {
+        Map<String, Object> secret =
+                Models.fields(OwnedObjects.binding(CLUSTER, "a", new Catalog.Secret(new TreeMap<>())));
+
+        assertThat(leftover(ResourceKind.SECRET, restored(secret, Map.of()))).contains(new Leftover.Plain());
+        assertThat(leftover(ResourceKind.SECRET, restored(secret, Map.of("name", "orders-copy"))))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "reflector.v1.k8s.emberstack.com/reflection-allowed",
+                "replicator.v1.mittwald.de/replicate-to",
+                "kubed.appscode.com/sync",
+                "synator/sync",
+                "propagate.hnc.x-k8s.io/all"
+            })
+    void onlyTheSecretForApplicationsIsOfferedToToolsThatCopy(String name) {
+        Map<String, String> common = Map.of(name, "true", "replication-tier", "a", "example.com/mirror", "b");
+        SecretTemplate template =
+                new SecretTemplate(Optional.empty(), Metadata.of(Map.of("replication-tier", "own"), Map.of("c", "d")));
+        ClusterDeclaration cluster = CLUSTER.withConventions(new Conventions(Metadata.of(common, common)))
+                .withPassword(Optional.of(new Password(Optional.empty(), 0, template)));
+        KubeObject internal = created(cluster, OwnedObjects.generatedPassword(cluster, SecretText.of("word")));
+        KubeObject binding = created(cluster, OwnedObjects.binding(cluster, "a", new Catalog.Secret(new TreeMap<>())));
+
+        assertThat(List.of(internal.labels(), internal.annotations()))
+                .allSatisfy(entries -> assertThat(entries)
+                        .doesNotContainKeys(name, "c")
+                        .containsEntry("replication-tier", "a")
+                        .containsEntry("example.com/mirror", "b"));
+        assertThat(binding.annotations()).containsKeys(name, "c");
+        assertThat(binding.labels()).containsEntry("replication-tier", "own");
+    }
+
+    private static KubeObject created(ClusterDeclaration cluster, Secret secret) {
+        return new KubeObject(NewObjectMetadata.on(ObjectRef.Kind.SECRET, cluster, Models.fields(secret)));
     }
 
     @Test

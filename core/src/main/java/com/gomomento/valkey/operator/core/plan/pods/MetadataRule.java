@@ -34,12 +34,12 @@ public final class MetadataRule implements Rule.Change {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        Metadata common = situation.spec().commonMetadata();
         int most = draft.actions().size() + MOST_WRITES;
         int outdated = 0;
         Optional<ObjectView> view = situation.cluster().kubernetes().details().objects();
         for (ObjectView.Marked marked : view.map(ObjectView::marked).orElse(List.of())) {
             ObjectRef object = marked.object();
+            Metadata common = wanted(object, situation);
             Metadata own = own(object, situation);
             Marks.Change change = marked.marks().towards(common, own);
             Metadata lacking = marked.marks().lacking().without(common).without(own);
@@ -58,6 +58,15 @@ public final class MetadataRule implements Rule.Change {
             draft.because(
                     Reason.Kind.PROGRESS, "changing the labels and annotations of " + Count.of(outdated, "object"));
         }
+    }
+
+    private static Metadata wanted(ObjectRef object, Situation situation) {
+        if (object.kind() != ObjectRef.Kind.SECRET) {
+            return situation.spec().commonMetadata();
+        }
+        return situation.cluster().kubernetes().details().bindings().containsKey(object.name())
+                ? situation.spec().bindingMetadata()
+                : situation.spec().commonMetadata().forInternalSecret();
     }
 
     /** Returns what another rule writes to this object. */

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.MoverResources;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
@@ -15,6 +16,7 @@ import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.model.ServiceOptions;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.objects.Metadata;
+import com.gomomento.valkey.operator.core.observe.ViewDetails;
 import com.gomomento.valkey.operator.core.plan.server.WriteConditions;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import java.util.List;
@@ -130,6 +132,16 @@ public final class Spec {
     /** Returns {@code commonLabels} and {@code commonAnnotations}, without those that Kubernetes would refuse. */
     public Metadata commonMetadata() {
         return declared.conventions().usable().common();
+    }
+
+    /** Returns the labels and annotations of the Secret for applications. */
+    public Metadata bindingMetadata() {
+        return Password.bindingMetadata(declared);
+    }
+
+    /** Returns the name of the Secret from which applications read now; empty if there is none. */
+    public Optional<String> bindingAmong(ViewDetails objects) {
+        return objects.bindingName(declared);
     }
 
     /** False if {@code disruptionBudget} is {@code None}. */

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.plan.status;
 
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
-import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -70,11 +69,8 @@ public final class NextStatus {
                 .external(ExternalStatus.of(situation))
                 .certificate(CertificateExpiry.validity(situation))
                 .binding(situation
-                        .cluster()
-                        .kubernetes()
-                        .details()
-                        .binding()
-                        .map(_ -> Password.bindingSecret(situation.metadata().key())))
+                        .spec()
+                        .bindingAmong(situation.cluster().kubernetes().details()))
                 .unusedVolumes(draft.volumes().kept())
                 .backup(backup)
                 .fill(draft.fill().next())

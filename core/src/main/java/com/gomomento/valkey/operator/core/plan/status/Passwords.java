@@ -40,12 +40,14 @@ final class Passwords {
 
     /** Says where a password is that the spec does not name, because its user may not expect one. Otherwise it returns the empty text. */
     static String whereToFind(Situation situation) {
-        boolean implied = situation.metadata().annotation(Password.IMPLIED).isPresent()
-                && situation.cluster().kubernetes().details().binding().isPresent();
-        return implied
-                ? "the password is in Secret "
-                        + Password.bindingSecret(situation.metadata().key())
-                : "";
+        if (situation.metadata().annotation(Password.IMPLIED).isEmpty()) {
+            return "";
+        }
+        return situation
+                .spec()
+                .bindingAmong(situation.cluster().kubernetes().details())
+                .map(name -> "the password is in Secret " + name)
+                .orElse("");
     }
 
     /** Returns a sentence for each user that is of no use as it is declared, and for an exporter that servers refuse. */

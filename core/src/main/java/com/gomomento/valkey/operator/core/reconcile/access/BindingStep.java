@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
 import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.observe.ViewDetails;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.ActionResult;
@@ -22,6 +23,7 @@ import com.gomomento.valkey.operator.core.secret.PasswordBytes;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Keeps the Secret for applications up to date, and decides whether a generated password is deleted with its cluster. */
 record BindingStep(PasswordPort port, AccessFacts facts, GatedSecretWriter secrets, AccessFindings findings) {
@@ -34,15 +36,17 @@ record BindingStep(PasswordPort port, AccessFacts facts, GatedSecretWriter secre
      */
     void run(ClusterDeclaration inForce, boolean usable, AccessReport.Users users) {
         ClusterDeclaration owner = facts.declaration();
-        String name = Password.bindingSecret(owner.key());
-        Optional<Catalog.Secret> present = facts.view().details().binding();
+        String name = Password.bindingSecret(inForce);
+        ViewDetails objects = facts.view().details();
+        Optional<Catalog.Secret> present =
+                Optional.ofNullable(objects.bindings().get(name));
         secrets.tellRefusal(FirstChoices.IMPLICATION);
         Optional<Password> asked = Password.of(inForce, facts.catalog());
         if (asked.isEmpty()) {
             // A password that is only dropped stays.
             boolean ended = facts.withoutUsers().isEmpty() || Password.isRuledOut(inForce, facts.catalog());
-            if (present.isPresent() && usable && ended) {
-                write("delete Secret " + name, "deleting Secret for applications", () -> port.deleteBinding(owner));
+            if (usable && ended) {
+                objects.bindings().keySet().forEach(this::delete);
             }
             return;
         }
@@ -56,13 +60,32 @@ record BindingStep(PasswordPort port, AccessFacts facts, GatedSecretWriter secre
         if (wanted.isPresent() && working.isEmpty() && present.isEmpty()) {
             findings.because(AccessMessages.bindingUnderWay());
         }
-        working.or(() -> present.flatMap(Binding::password))
+        working.or(() -> objects.binding(inForce).flatMap(Binding::password))
                 .flatMap(text -> content(inForce, text))
                 .filter(content -> !has(present, content))
                 .ifPresent(content -> write(
                         "write Secret " + name,
                         "writing Secret for applications",
-                        () -> port.writeBinding(owner, content)));
+                        () -> port.writeBinding(owner, name, content)));
+        // A deleted generated password is restored from these Secrets, so one of them always has it.
+        if (usable && present.flatMap(Binding::password).isPresent()) {
+            objects.bindings().keySet().stream()
+                    .filter(earlier -> !earlier.equals(name))
+                    .forEach(this::delete);
+        }
+    }
+
+    private void delete(String name) {
+        ClusterDeclaration owner = facts.declaration();
+        // The spec may take a password from a Secret that was once written for applications.
+        boolean isSource = Stream.concat(
+                        owner.password().flatMap(Password::secretRef).stream(),
+                        DeclaredUsers.listed(owner, facts.catalog()).stream()
+                                .flatMap(user -> user.passwordSecretRefs().stream()))
+                .anyMatch(source -> source.name().equals(name));
+        if (!isSource) {
+            write("delete Secret " + name, "deleting Secret for applications", () -> port.deleteBinding(owner, name));
+        }
     }
 
     private void write(String key, String logged, Supplier<ActionResult> request) {
@@ -98,7 +121,7 @@ record BindingStep(PasswordPort port, AccessFacts facts, GatedSecretWriter secre
             return Optional.empty();
         }
         String host = inForce.endpoint(Optional.empty()).clientHost(inForce.key());
-        return Optional.of(Binding.of(host, ServerConfig.CLIENT_PORT, password, authorities));
+        return Optional.of(Binding.of(inForce.reach().mode(), host, ServerConfig.CLIENT_PORT, password, authorities));
     }
 
     /** The password of retained volumes has no owner. The written spec and the stored one must agree before it gets one. */

@@ -106,9 +106,7 @@ final class UsersStep {
         boolean kept = spec.acl().size() > 1
                 && cluster.password().isEmpty()
                 && Password.of(cluster, facts.catalog()).isPresent();
-        return kept
-                ? Optional.of(AccessMessages.keptPassword(Password.bindingSecret(cluster.key())))
-                : Optional.empty();
+        return kept ? Optional.of(AccessMessages.keptPassword(Password.bindingSecret(cluster))) : Optional.empty();
     }
 
     private void rotate(

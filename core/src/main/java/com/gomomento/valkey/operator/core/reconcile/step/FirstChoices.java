@@ -107,7 +107,7 @@ public final class FirstChoices {
             }
         } else if (Password.isRuledOut(owner, cluster.catalog())) {
             // The Secret for applications goes once that spec is in force.
-            if (noted && cluster.view().details().binding().isEmpty()) {
+            if (noted && cluster.view().details().bindings().isEmpty()) {
                 imply(Optional.empty());
             }
         } else if (!noted && needsPassword() && keepOwnPassword()) {
@@ -129,7 +129,7 @@ public final class FirstChoices {
         Optional<SecretText> own = WithoutUsers.lastValid(cluster)
                 .flatMap(ClusterDeclaration::password)
                 .flatMap(Password::secretRef)
-                .flatMap(_ -> cluster.view().details().binding())
+                .flatMap(_ -> cluster.view().details().binding(owner))
                 .flatMap(Binding::password);
         return own.isEmpty()
                 || write(IMPLICATION, () -> kubernetes.passwords().orElseThrow().keepPassword(owner, own.get()))
@@ -180,7 +180,7 @@ public final class FirstChoices {
                 .flatMap(Password::secretRef)
                 .isEmpty();
         Optional<SecretText> known =
-                wasGenerated ? cluster.view().details().binding().flatMap(Binding::password) : Optional.empty();
+                wasGenerated ? cluster.view().details().binding(owner).flatMap(Binding::password) : Optional.empty();
         if (isApplied(write(creation(owner.key()), () -> port.createPassword(owner, known)))) {
             journal.record(ActionJournal.of(
                     Journal.Level.INFO,

@@ -58,7 +58,7 @@ public enum WithoutUsers {
     /** True if applications may rely on a password of the user {@code default}. */
     static boolean hasHadPassword(Present cluster) {
         return cluster.declaration().requests().containsKey(Password.IMPLIED)
-                || cluster.view().details().binding().isPresent()
+                || !cluster.view().details().bindings().isEmpty()
                 || lastValid(cluster).flatMap(ClusterDeclaration::password).isPresent();
     }
 

@@ -65,7 +65,11 @@ public final class StaysClosed extends Invariant {
                 exposed.add(file.replication());
             }
         } else if (after.content() instanceof Content.Passwords && verb == WriteListener.Verb.DELETE) {
-            check(asked || !after.key().name().endsWith("-app"), "an operator deletes " + after.key());
+            // A Secret for applications may go once it has a successor under another name.
+            boolean renamed = truth().owned(Kind.SECRET, cluster.get().uid()).stream()
+                    .anyMatch(other ->
+                            other.key().name().endsWith("-app") && !other.key().equals(after.key()));
+            check(asked || renamed || !after.key().name().endsWith("-app"), "an operator deletes " + after.key());
         }
     }
 

@@ -55,7 +55,7 @@ public final class WorkingPassword extends Invariant {
         Optional<SecretText> wanted = source.map(WorkingPassword::password);
         if (wanted.isEmpty()
                 || !truth.api()
-                        .get(ObjectKey.binding(key))
+                        .get(ObjectKey.binding(key, asked.secret().name().orElse(Password.defaultBindingSecret(key))))
                         .map(WorkingPassword::password)
                         .equals(wanted)) {
             return Optional.of("the Secret for applications of " + key + " lacks the password of the spec");

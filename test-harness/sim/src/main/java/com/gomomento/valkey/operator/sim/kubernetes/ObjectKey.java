@@ -57,7 +57,12 @@ public record ObjectKey(Kind kind, String namespace, String name) implements Com
 
     /** Returns the key of a cluster's Secret for applications. */
     public static ObjectKey binding(ClusterKey cluster) {
-        return new ObjectKey(Kind.SECRET, cluster.namespace(), Password.bindingSecret(cluster));
+        return binding(cluster, Password.defaultBindingSecret(cluster));
+    }
+
+    /** Returns the key of a Secret for applications that the spec names. */
+    public static ObjectKey binding(ClusterKey cluster, String name) {
+        return new ObjectKey(Kind.SECRET, cluster.namespace(), name);
     }
 
     static ObjectKey mover(ClusterKey cluster, MoverUser user) {

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.PasswordPort;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The two Secrets of {@code spec.password}. The generated one is in the catalog, as the Secrets of users are. */
@@ -19,8 +20,14 @@ record SimPasswordPort(ApiServer api, ApiClient client, Mirror mirror, OwnedWrit
     }
 
     ViewDetails addTo(ViewDetails details, ClusterDeclaration owner) {
-        return details.withBinding(own(ObjectKey.binding(owner.key()), owner)
-                        .map(secret -> ((Content.Passwords) secret.content()).secret()))
+        SortedMap<String, Catalog.Secret> bindings = new TreeMap<>();
+        for (Stored secret : mirror.ownedBy(Kind.SECRET, owner.uid())) {
+            if (secret.content() instanceof Content.Passwords(Catalog.Secret data)
+                    && !secret.key().equals(generated(owner))) {
+                bindings.put(secret.key().name(), data);
+            }
+        }
+        return details.withBindings(bindings)
                 .withOwnsPassword(own(generated(owner), owner).isPresent());
     }
 
@@ -69,13 +76,13 @@ record SimPasswordPort(ApiServer api, ApiClient client, Mirror mirror, OwnedWrit
     }
 
     @Override
-    public ActionResult writeBinding(ClusterDeclaration owner, Catalog.Secret content) {
-        return writer.apply(owner, ObjectKey.binding(owner.key()), new Content.Passwords(content));
+    public ActionResult writeBinding(ClusterDeclaration owner, String name, Catalog.Secret content) {
+        return writer.apply(owner, ObjectKey.binding(owner.key(), name), new Content.Passwords(content));
     }
 
     @Override
-    public ActionResult deleteBinding(ClusterDeclaration owner) {
-        return own(ObjectKey.binding(owner.key()), owner)
+    public ActionResult deleteBinding(ClusterDeclaration owner, String name) {
+        return own(ObjectKey.binding(owner.key(), name), owner)
                 .map(secret -> writer.delete(owner, secret.key(), secret.uid(), 0))
                 .orElseGet(ActionResult.AlreadyDone::new);
     }

@@ -5,11 +5,13 @@ import com.gomomento.valkey.operator.core.declare.Authentication;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.Overrides;
 import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.declare.SecretTemplate;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.objects.Metadata;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.check.Secrecy;
@@ -59,7 +61,7 @@ final class OneObjectUsers {
             return;
         }
         Dice dice = new Dice(scenario.seed() ^ 0x0b1ec7);
-        Password password = new Password(Optional.empty(), dice.chance(750) ? GRACE_SECONDS : 0);
+        Password password = new Password(Optional.empty(), dice.chance(750) ? GRACE_SECONDS : 0, SecretTemplate.NONE);
         for (Scenario.ClusterPlan plan : scenario.clusters()) {
             boolean moves = plan.data().bootstrap().isPresent();
             asked.put(
@@ -96,6 +98,16 @@ final class OneObjectUsers {
                         .noneMatch(happening -> happening.kind() == Happening.Kind.DRAIN_MACHINE)) {
             sometime(dice, (cluster, _) -> edit(cluster, "wants no budget for", own -> own.withBudget(false)));
         }
+        if (dice.chance(400)) {
+            sometime(dice, (cluster, _) -> edit(cluster, "renames the Secret of", own -> renamed(own, cluster)));
+        }
+    }
+
+    private static OwnFields renamed(OwnFields own, ClusterKey cluster) {
+        SecretTemplate secret = new SecretTemplate(Optional.of(cluster.name() + "-other-app"), Metadata.NONE);
+        return own.password()
+                .map(password -> own.with(new Password(password.secretRef(), password.gracePeriodSeconds(), secret)))
+                .orElse(own);
     }
 
     private void openAndClose(Dice dice) {
@@ -172,7 +184,7 @@ final class OneObjectUsers {
 
     private void change(ClusterKey cluster, Dice dice) {
         OwnFields now = Objects.requireNonNull(asked.get(cluster));
-        Password password = now.password().orElse(new Password(Optional.empty(), GRACE_SECONDS));
+        Password password = now.password().orElse(new Password(Optional.empty(), GRACE_SECONDS, SecretTemplate.NONE));
         switch (dice.below(8)) {
             case 0 ->
                 override(
@@ -200,9 +212,11 @@ final class OneObjectUsers {
                 edit(
                         cluster,
                         "names another password for",
-                        own -> own.with(new Password(other, password.gracePeriodSeconds())));
+                        own -> own.with(new Password(other, password.gracePeriodSeconds(), password.secret())));
             }
-            case 6 -> delete(ObjectKey.binding(cluster));
+            case 6 ->
+                delete(ObjectKey.binding(
+                        cluster, password.secret().name().orElse(Password.defaultBindingSecret(cluster))));
             default -> delete(ObjectKey.catalog(Kind.SECRET, Password.generatedSecret(cluster)));
         }
     }

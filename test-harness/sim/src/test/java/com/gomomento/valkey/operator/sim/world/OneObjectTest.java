@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.gomomento.valkey.operator.core.access.Binding;
+import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.declare.SecretTemplate;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.objects.Metadata;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.DataSpec;
@@ -106,11 +110,34 @@ class OneObjectTest {
     }
 
     @Test
+    void theSecretForApplicationsKeepsItsPasswordUnderAnotherName() {
+        World world = world("seed=1 heal=60000 NOTES cluster=cache replicas=1 standalone");
+        SecretTemplate secret = new SecretTemplate(Optional.of("other-app"), Metadata.NONE);
+        List<Content> before = new ArrayList<>();
+        world.timeline().after(10_000, () -> edit(world, OwnFields.NONE.with(Password.GENERATED)));
+        world.timeline().after(30_000, () -> {
+            before.add(world.api().get(ObjectKey.binding(CACHE)).orElseThrow().content());
+            edit(world, OwnFields.NONE.with(new Password(Optional.empty(), 3600, secret)));
+            // Only the Secret with the old name has the password now.
+            world.api().delete(ObjectKey.catalog(Kind.SECRET, Password.generatedSecret(CACHE)), 0);
+        });
+
+        passed(world);
+
+        assertThat(world.api().get(ObjectKey.binding(CACHE))).isEmpty();
+        assertThat(world.api().get(ObjectKey.binding(CACHE, "other-app")))
+                .map(Stored::content)
+                .contains(before.getFirst());
+        assertThat(cluster(world).cluster().status().orElseThrow().binding()).contains("other-app");
+    }
+
+    @Test
     void aPasswordThatNoServerHasIsNoticedInTheSecretForApplications() {
         World world = world("seed=1 heal=0 ONE_OBJECT cluster=cache standalone");
         passed(world);
         Stored before = world.api().get(ObjectKey.binding(CACHE)).orElseThrow();
-        Content early = new Content.Passwords(Binding.of("cache", 6379, SecretText.of("too early"), Optional.empty()));
+        Content early = new Content.Passwords(
+                Binding.of(ClusterMode.STANDALONE, "cache", 6379, SecretText.of("too early"), Optional.empty()));
         Stored after = new Stored(
                 before.key(),
                 before.uid(),

@@ -132,7 +132,9 @@ class StableAddressesTest {
         assertThat(plan.status().conditions().toString()).contains("clients are told the addresses of pods", QUOTA);
 
         mostServices = 3;
-        later(Duration.ofMinutes(10));
+        later(Duration.ofMinutes(9));
+        assertThat(Plans.actions(step(), ClientAction.class)).isEmpty();
+        later(Duration.ofMinutes(1));
         settle();
         assertThat(primary().hostname).isPresent();
         assertThat(step().status().conditions().toString()).doesNotContain(QUOTA);

@@ -118,21 +118,29 @@ public sealed interface ClientObject {
      * @param address which one it is
      * @param pod the pod that it selects
      * @param held true if that pod is to announce it. A free address leads to the shard's primary.
+     * @param closed true if it refuses connections for now, although the pod has it
      */
-    record Address(StableAddress address, Optional<NodeName> pod, boolean held) implements ClientObject {
+    record Address(StableAddress address, Optional<NodeName> pod, boolean held, boolean closed)
+            implements ClientObject {
         /** Refuses a holder that is no pod. */
         public Address {
             Check.that(pod.isPresent() || !held, "no pod holds " + address);
+            Check.that(held || !closed, "the free address " + address + " is closed");
         }
 
         /** Returns the Service that this pod announces. */
         public static Address heldBy(StableAddress address, NodeName pod) {
-            return new Address(address, Optional.of(pod), true);
+            return new Address(address, Optional.of(pod), true, false);
+        }
+
+        /** Returns the Service that this pod announces, and that does not lead to it yet. */
+        public static Address reservedFor(StableAddress address, NodeName pod) {
+            return new Address(address, Optional.of(pod), true, true);
         }
 
         /** Returns a Service that no pod announces. */
         public static Address free(StableAddress address, Optional<NodeName> primary) {
-            return new Address(address, primary, false);
+            return new Address(address, primary, false, false);
         }
 
         /** Returns the pod that is to announce it. */

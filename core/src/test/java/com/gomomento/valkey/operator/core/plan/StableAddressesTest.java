@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.model.StableAddress;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.ClientObjects;
@@ -111,6 +112,44 @@ class StableAddressesTest {
         assertThat(holders()).contains("0c free " + primary().name);
     }
 
+    /** valkey-py never asks again once it has a list of slots with gaps. */
+    @Test
+    void afterAnOutageAnAddressRefusesClientsUntilItsServerKnowsAllSlots() {
+        scene = Scene.active(2, 0);
+        settle();
+        scene.nodes.forEach(SceneNode::vanished);
+        SceneNode first = scene.add(0, 0);
+        first.slots = SlotSet.share(0, 2);
+        step();
+        step();
+        assertThat(closed()).containsExactly("0a");
+
+        SceneNode second = scene.add(1, 0);
+        second.slots = SlotSet.share(1, 2);
+        step();
+        assertThat(closed()).containsExactly("0a", "1a");
+        assertThat(holders()).doesNotContain("0b free " + first.name);
+
+        first.met = true;
+        second.met = true;
+        step();
+        assertThat(closed()).isEmpty();
+    }
+
+    @Test
+    void aShardThatIsBackWaitsTenSecondsAtMostForTheOthers() {
+        scene = Scene.active(2, 0);
+        settle();
+        scene.nodes.forEach(SceneNode::vanished);
+        scene.add(0, 0).slots = SlotSet.share(0, 2);
+        settle();
+        assertThat(closed()).containsExactly("0a");
+
+        later(Duration.ofSeconds(2));
+        step();
+        assertThat(closed()).isEmpty();
+    }
+
     @Test
     void deletedServicesComeBackForTheServersThatAnnounceThem() {
         settle();
@@ -200,6 +239,13 @@ class StableAddressesTest {
                 .map(service -> service.suffix()
                         + (service.held() ? " " : " free ")
                         + service.pod().orElseThrow())
+                .toList();
+    }
+
+    private List<String> closed() {
+        return seen().addresses().stream()
+                .filter(ClientObject.Address::closed)
+                .map(ClientObject.Address::suffix)
                 .toList();
     }
 

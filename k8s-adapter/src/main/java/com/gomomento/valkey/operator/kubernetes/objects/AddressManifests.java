@@ -25,13 +25,18 @@ final class AddressManifests {
     /** Annotation of a Service: {@code true} if the pod that it selects is the one that announces it. */
     private static final String HELD = Markers.PREFIX + "held";
 
-    /** A ServiceMonitor or a Service Binding that selects the cluster's Services by their labels takes no port of this name. */
-    private static final String PORT = "redis";
+    /** No pod has this label, so a Service that selects it refuses connections. */
+    private static final String CLOSED = Markers.PREFIX + "closed";
+
+    /** Istio takes a port of this name for plain TCP. */
+    private static final String PORT = "tcp-client";
 
     private AddressManifests() {}
 
     /** With a selector, Kubernetes takes an ended pod out while no operator runs, and Amazon's network plugin applies egress rules. */
     static Map<String, Object> service(ClusterDeclaration owner, ObjectName name, ClientObject.Address address) {
+        SortedMap<String, String> selector = selector(owner.key(), address.pod());
+        selector.put(CLOSED, address.closed() ? "true" : null);
         return Models.fields(new ServiceBuilder()
                 .withMetadata(OwnedObjects.ownedBy(owner, name)
                         .addToAnnotations(HELD, Boolean.toString(address.held()))
@@ -41,7 +46,7 @@ final class AddressManifests {
                 .withIpFamilyPolicy("PreferDualStack")
                 // A pod is not Ready while its kubelet is silent, and its server may serve all the same.
                 .withPublishNotReadyAddresses(true)
-                .withSelector(selector(owner.key(), address.pod()))
+                .withSelector(selector)
                 .addToPorts(OwnedObjects.port(PORT, ServerConfig.CLIENT_PORT, ServerConfig.CLIENT_PORT))
                 .endSpec()
                 .build());
@@ -60,14 +65,18 @@ final class AddressManifests {
                 .filter(ClientManifests.POD_NAME.asMatchPredicate())
                 .map(NodeName::new);
         boolean held = pod.isPresent() && object.at("metadata", "annotations").hasText(HELD, "true");
-        // A merge patch removes no label from a selector, so a further one is left to whoever has added it.
+        boolean closed = spec.texts("selector").containsKey(CLOSED);
+        // Any further label in the selector is left to whoever has added it.
         boolean intact = spec.hasText("type", "ClusterIP")
                 && spec.flag("publishNotReadyAddresses")
                 && spec.texts("selector")
                         .entrySet()
                         .containsAll(selector(cluster, pod).entrySet())
                 && OwnedObjects.hasPort(spec, PORT, ServerConfig.CLIENT_PORT);
-        return new ClientManifests.Read(new ClientObject.Address(address, pod, held), intact, spec.text("clusterIP"));
+        return new ClientManifests.Read(
+                new ClientObject.Address(address, pod, held, held && closed),
+                intact && (held || !closed),
+                spec.text("clusterIP"));
     }
 
     /** It has no ports, so it gives names to DNS, and no targets to Prometheus or a service mesh. */

@@ -2,10 +2,12 @@ package com.gomomento.valkey.operator.core.plan.clients;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.model.StableAddress;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.plan.Ledger;
@@ -31,6 +33,9 @@ final class AddressHolders {
 
     /** An address leads nowhere while its pod starts. So a pod that takes longer gives it back, and gets one when its server answers. */
     private static final Duration STARTING = Duration.ofSeconds(10);
+
+    /** The shards that are back must not wait any longer for one that loads much data, or that waits for a person. */
+    private static final Duration CLOSED_AT_MOST = Duration.ofSeconds(10);
 
     private final Situation situation;
     private final ClientObjects seen;
@@ -124,13 +129,16 @@ final class AddressHolders {
                     .filter(pod -> keeps(pod, service.address(), shard))
                     .isPresent()) {
                 addresses.put(service.holder().orElseThrow(), service.address());
+                openIfReady(service);
             } else if (refusal(service.address()).isEmpty()) {
                 free.add(service.address());
             }
         }
         // A Service that somebody has deleted or changed goes back to the server that announces it.
         for (LiveMember member : LiveMember.among(shard.members())) {
-            announced(member).filter(free::contains).ifPresent(address -> give(address, member, free));
+            announced(member)
+                    .filter(free::contains)
+                    .ifPresent(address -> give(ClientObject.Address.heldBy(address, member.name()), free));
         }
         // A client may take a new server for the dead one that views still list under the same name.
         free.sort(Comparator.comparing(listed::contains));
@@ -138,18 +146,55 @@ final class AddressHolders {
                 .filter(member -> !member.lost() && needsOne(member, shard))
                 .sorted(Comparator.comparing((Member member) -> !member.ownsSlots())
                         .thenComparing(member -> !member.live()))
-                .forEach(member -> free.stream().findFirst().ifPresent(address -> give(address, member, free)));
+                .forEach(member ->
+                        free.stream().findFirst().ifPresent(address -> give(taken(address, member, shard), free)));
         // Clients that knew an earlier pod reach the primary, also with SCAN, which is never redirected.
         shard.owner()
+                .filter(primary -> of(primary)
+                        .map(services::get)
+                        .filter(ClientObject.Address::closed)
+                        .isEmpty())
                 .ifPresent(primary -> free.forEach(address ->
                         services.put(address, ClientObject.Address.free(address, Optional.of(primary.name())))));
     }
 
-    private void give(StableAddress address, Member member, List<StableAddress> free) {
-        if (addresses.putIfAbsent(member.name(), address) == null) {
-            free.remove(address);
-            services.put(address, ClientObject.Address.heldBy(address, member.name()));
+    private void give(ClientObject.Address service, List<StableAddress> free) {
+        if (addresses.putIfAbsent(service.holder().orElseThrow(), service.address()) == null) {
+            free.remove(service.address());
+            services.put(service.address(), service);
         }
+    }
+
+    /**
+     * After an outage, servers come back one by one, and at first tell clients a list of slots with gaps. Some libraries keep such a list for
+     * good, while a refused connection harms none.
+     */
+    private ClientObject.Address taken(StableAddress address, Member member, Shard shard) {
+        return situation.hasBeenActive()
+                        && shard.owner().filter(AddressHolders::knowsAllSlots).isEmpty()
+                        && !knowsAllSlots(member)
+                ? ClientObject.Address.reservedFor(address, member.name())
+                : ClientObject.Address.heldBy(address, member.name());
+    }
+
+    private void openIfReady(ClientObject.Address service) {
+        Member member = situation.members().get(service.holder().orElseThrow());
+        if (service.closed()
+                && member != null
+                && (knowsAllSlots(member)
+                        || !situation.isRecent(
+                                StableAddresses.answers(service.address(), member, situation), CLOSED_AT_MOST))) {
+            services.put(service.address(), ClientObject.Address.heldBy(service.address(), member.name()));
+        }
+    }
+
+    private static boolean knowsAllSlots(Member member) {
+        return member.answer()
+                .map(NodeReport.Reachable::view)
+                .filter(view -> view.slots().equals(SlotSet.ALL)
+                        && view.voters().stream()
+                                .allMatch(line -> line.hostname().isPresent()))
+                .isPresent();
     }
 
     private boolean keeps(NodeName pod, StableAddress address, Shard shard) {

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 public final class StableAddressRule implements Rule.Repair {
 
     /** When the cluster gave its Services up, by Kubernetes' reason. */
-    public static final Memory<String, Instant> GIVEN_UP = Memory.allowingRest("refusal of stable addresses");
+    public static final Memory<String, Instant> GIVEN_UP = Memory.allowingRest("refusal-of-stable-addresses");
 
     private static final Duration NEXT_TRY = Duration.ofMinutes(10);
 
@@ -105,6 +105,9 @@ public final class StableAddressRule implements Rule.Repair {
         for (ClientObject.Address service : holders.wanted()) {
             if (draft.actions().size() >= most) {
                 break;
+            }
+            if (service.closed()) {
+                draft.progress(Draft.Rank.ASIDE, "opening the stable addresses of new pods once they know all slots");
             }
             if (isExpired(service, holders, situation)) {
                 seen.like(service).ifPresent(there -> draft.actQuietly(deletion(there)));

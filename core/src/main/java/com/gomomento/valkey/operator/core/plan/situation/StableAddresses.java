@@ -19,7 +19,7 @@ import java.util.Optional;
 public final class StableAddresses {
 
     /** Since when each address has had its holder. After a restart of the operator, the waits for it begin anew. */
-    public static final Memory<StableAddress, Holding> HOLDINGS = Memory.allowingRest("holders of stable addresses");
+    public static final Memory<StableAddress, Holding> HOLDINGS = Memory.allowingRest("holders-of-stable-addresses");
 
     /** kube-proxy applies changes once a second, and Kubernetes has to write an EndpointSlice before. Nothing reports when all nodes have. */
     private static final Duration ROUTING = Duration.ofSeconds(2);
@@ -33,8 +33,10 @@ public final class StableAddresses {
      * @param pod empty while the address is free
      * @param since when this was first seen
      * @param answersSince when the pod's server first answered. Kubernetes knows the pod's IP address by then.
+     * @param openSince when, in addition, the Service was not closed
      */
-    public record Holding(Optional<NodeName> pod, Instant since, Optional<Instant> answersSince) {}
+    public record Holding(
+            Optional<NodeName> pod, Instant since, Optional<Instant> answersSince, Optional<Instant> openSince) {}
 
     private StableAddresses() {}
 
@@ -77,7 +79,12 @@ public final class StableAddresses {
     /** Returns the time from which a member's address leads to its server, if it has one and that time has not come. */
     public static Optional<Instant> notYetRouted(LiveMember member, Situation situation) {
         return heldBy(member, situation)
-                .flatMap(address -> future(answers(address, member, situation).plus(ROUTING), situation));
+                .flatMap(address -> future(
+                        holding(address, member, situation)
+                                .openSince()
+                                .orElse(situation.now())
+                                .plus(ROUTING),
+                        situation));
     }
 
     /** Returns what a live member lacks to take clients over from another, which redirects them to the name that it knows. */
@@ -102,7 +109,10 @@ public final class StableAddresses {
             Holding before = holding(service.address(), holder.map(Member::name), situation);
             Optional<Instant> answers =
                     before.answersSince().or(() -> holder.filter(Member::live).map(_ -> situation.now()));
-            next.put(service.address(), new Holding(before.pod(), before.since(), answers));
+            Optional<Instant> open = service.closed()
+                    ? Optional.empty()
+                    : before.openSince().or(() -> answers.map(_ -> situation.now()));
+            next.put(service.address(), new Holding(before.pod(), before.since(), answers, open));
         }
         return next;
     }
@@ -117,7 +127,8 @@ public final class StableAddresses {
         return areWanted(situation) ? seen(situation).heldBy(member.name(), member.shard()) : Optional.empty();
     }
 
-    private static Instant answers(StableAddress address, Member holder, Situation situation) {
+    /** Returns since when the server of the member that has an address has answered; now if it never has. */
+    public static Instant answers(StableAddress address, Member holder, Situation situation) {
         return holding(address, holder, situation).answersSince().orElse(situation.now());
     }
 
@@ -129,7 +140,7 @@ public final class StableAddresses {
         return situation
                 .recall(HOLDINGS, address)
                 .filter(known -> known.pod().equals(pod))
-                .orElseGet(() -> new Holding(pod, situation.now(), Optional.empty()));
+                .orElseGet(() -> new Holding(pod, situation.now(), Optional.empty(), Optional.empty()));
     }
 
     private static Optional<Instant> future(Instant time, Situation situation) {

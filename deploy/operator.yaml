@@ -71,8 +71,8 @@ rules:
   - apiGroups: [""]
     resources: [services, configmaps, secrets]
     verbs: [get, list, watch, create, patch]
-  # Leads clients to the primary of a standalone cluster, and to each pod from outside of Kubernetes. Without these
-  # rights, only clusters that use neither work.
+  # Leads clients to the primary of a standalone cluster, and to each pod from outside of Kubernetes, and names the
+  # stable addresses of a cluster with TLS. Without these rights, only clusters that use none of that work.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [get, list, watch, create, patch, delete]

@@ -32,6 +32,7 @@ class StableAddressesTest {
     private final SortedMap<String, ClientObject> objects = new TreeMap<>();
     private Scene scene = Scene.active(1, 1);
     private Addresses addresses = Addresses.STABLE;
+    private boolean refusesChanges;
     private int mostServices = Integer.MAX_VALUE;
 
     @Test
@@ -193,6 +194,18 @@ class StableAddressesTest {
         assertThat(step().status().conditions().toString()).contains("some pods may lack a stable address", QUOTA);
     }
 
+    /** Some admission policies refuse two Services with the same selector. */
+    @Test
+    void aServiceThatCannotBeChangedIsNeitherAnnouncedNorWaitedFor() {
+        step();
+        refusesChanges = true;
+        settle();
+
+        assertThat(primary().hostname).isEmpty();
+        assertThat(step().status().state()).isEqualTo(ClusterState.ACTIVE);
+        assertThat(step().status().conditions().toString()).contains("could not write the 0a Service");
+    }
+
     @Test
     void theAddressesOfARemovedShardStayForADay() {
         scene = Scene.active(2, 0);
@@ -294,8 +307,9 @@ class StableAddressesTest {
         if (action instanceof ClientAction.Delete) {
             objects.remove(key);
         } else if (action.object() instanceof ClientObject.Address
-                && !objects.containsKey(key)
-                && seen().addresses().size() >= mostServices) {
+                && (objects.containsKey(key)
+                        ? refusesChanges
+                        : seen().addresses().size() >= mostServices)) {
             scene.ledger =
                     Refusals.noteIn(scene.ledger, Map.of(action.key(), new ActionResult.Rejected(QUOTA)), scene.now);
         } else {

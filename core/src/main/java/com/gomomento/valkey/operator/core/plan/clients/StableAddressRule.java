@@ -138,14 +138,15 @@ public final class StableAddressRule implements Rule.Repair {
                 && !situation.isRecent(StableAddresses.freeSince(service.address(), situation), SURPLUS_STAYS);
     }
 
-    /** The cluster serves without stable addresses, so a lasting refusal to create one of these objects does not keep it from being Active. */
+    /** The cluster serves without stable addresses, so a lasting refusal to write one of these objects does not keep it from being Active. */
     private static void ensure(ClientObject wanted, Situation situation, Draft draft) {
         ClientObjectWrites.write(wanted, situation).ifPresent(write -> {
             Optional<Ledger.Refusal> refusal = ClientObjectWrites.lastingRefusal(write, situation);
             boolean creates = ClientObjectWrites.seen(situation).like(wanted).isEmpty();
             if (refusal.isPresent() && creates && wanted instanceof ClientObject.Address) {
+                // One sentence has told of all missing Services.
                 draft.actQuietly(write);
-            } else if (refusal.isPresent() && creates) {
+            } else if (refusal.isPresent()) {
                 draft.actIfAllowed(write);
             } else {
                 draft.progress(Draft.Rank.ASIDE, "updating the Services of the stable addresses");

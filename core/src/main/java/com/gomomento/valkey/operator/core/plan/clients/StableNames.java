@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.clients;
 
 import com.gomomento.valkey.operator.core.model.StableAddress;
-import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
@@ -48,7 +47,7 @@ final class StableNames {
     /** Gives a server the name of its address once that leads to no other pod. Returns true if the plan does so now. */
     boolean give(LiveMember member, Draft draft) {
         Optional<StableAddress> address = addressOf(member);
-        if (address.isEmpty() || kept(member).isPresent() || !hasName(address.get())) {
+        if (address.isEmpty() || kept(member).isPresent() || !hasName(member, address.get())) {
             return false;
         }
         ValkeyAction command = new ValkeyAction.SetDirectives(
@@ -108,10 +107,10 @@ final class StableNames {
         return holders.flatMap(all -> all.of(member));
     }
 
-    /** A resolver remembers a failed lookup, so nobody is told a name before its objects exist. */
-    private boolean hasName(StableAddress address) {
+    /** Nobody is told a name before its objects are written. Admission may refuse them, and a resolver remembers a failed lookup. */
+    private boolean hasName(Member member, StableAddress address) {
         ClientObjects seen = ClientObjectWrites.seen(situation);
-        return seen.like(ClientObject.Address.free(address, Optional.empty())).isPresent()
+        return seen.heldBy(member.name(), member.shard()).equals(Optional.of(address))
                 && (situation.spec().tls().isEmpty()
                         || seen.hostNames()
                                 .containsKey(address.of(situation.metadata().key())));

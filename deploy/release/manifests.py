@@ -79,7 +79,6 @@ def write_archive(archive: pathlib.Path, files: dict[str, bytes], mode: int) -> 
 
 
 def contents(folder: pathlib.Path, prefix: str) -> dict[str, bytes]:
-    """Follows links, such as the chart's to the CRDs and the alert rules."""
     files: dict[str, bytes] = {}
     for path in folder.iterdir():
         files |= contents(path, f"{prefix}{path.name}/") if path.is_dir() else {prefix + path.name: path.read_bytes()}

@@ -29,7 +29,9 @@ class ChartCopiesTest {
                     .isEqualTo(files(original));
             for (Path file : files(original)) {
                 assertThat(Files.mismatch(original.resolve(file), copy.resolve(file)))
-                        .withFailMessage("%s differs from its original; change only that, and run: %s", copy.resolve(file), COMMAND)
+                        .withFailMessage(
+                                "%s differs from its original; change only that, and run: %s",
+                                copy.resolve(file), COMMAND)
                         .isEqualTo(-1);
             }
         }
@@ -43,7 +45,10 @@ class ChartCopiesTest {
     /** Returns the paths below a folder, or one empty path for a file. */
     private static List<Path> files(Path start) throws IOException {
         try (Stream<Path> all = Files.walk(start)) {
-            return all.filter(Files::isRegularFile).map(start::relativize).sorted().toList();
+            return all.filter(Files::isRegularFile)
+                    .map(start::relativize)
+                    .sorted()
+                    .toList();
         }
     }
 }

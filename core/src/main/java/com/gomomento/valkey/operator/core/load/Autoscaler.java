@@ -121,12 +121,7 @@ public final class Autoscaler {
     private Optional<String> objection(Metric metric, Findings findings, List<ShardLoad> loads) {
         return switch (metric.measure()) {
             case CPU -> CpuEffect.objection(findings);
-            case MEMORY ->
-                CacheEffect.objection(
-                        findings,
-                        loads,
-                        history,
-                        metric instanceof TargetMetric ? "targetMemoryPercent" : "scaleOut.memoryPercent");
+            case MEMORY -> CacheEffect.objection(findings, loads, history, metric.memoryField());
             case BANDWIDTH -> Optional.empty();
         };
     }

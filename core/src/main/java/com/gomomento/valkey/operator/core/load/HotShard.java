@@ -26,10 +26,13 @@ final class HotShard {
         return sorted[(sorted.length - 1) / 2];
     }
 
+    static double median(Map<ShardId, Double> values) {
+        return median(values.values().stream().mapToDouble(Double::doubleValue).toArray());
+    }
+
     /** Names the busiest shard, if its load is too high and far above the usual one. */
     static Optional<String> sentence(Measure measure, SortedMap<ShardId, Double> values, DoublePredicate tooHigh) {
-        double usual =
-                median(values.values().stream().mapToDouble(Double::doubleValue).toArray());
+        double usual = median(values);
         return values.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .filter(shard -> tooHigh.test(shard.getValue()) && isFarAbove(shard.getValue(), usual))

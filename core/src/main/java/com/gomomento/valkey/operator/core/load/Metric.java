@@ -33,6 +33,9 @@ sealed interface Metric permits TargetMetric, ThresholdMetric {
     /** Returns how many shards this metric asks for, 1 or more. */
     int shards();
 
+    /** Returns the field of {@code spec.autoscaling} with which this metric's policy adds shards for memory. */
+    String memoryField();
+
     /** Says how high the load is. */
     String sentence();
 

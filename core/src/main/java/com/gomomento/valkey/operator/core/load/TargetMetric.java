@@ -76,6 +76,11 @@ record TargetMetric(Measure measure, int target, SortedMap<ShardId, Double> perc
     }
 
     @Override
+    public String memoryField() {
+        return "targetMemoryPercent";
+    }
+
+    @Override
     public String sentence() {
         return measure.word() + " is at " + Math.round(average()) + " % with a target of " + target + " %"
                 + (coming.isPresent() && average() <= limit()

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * One measure of all pods, compared with its thresholds. It asks for one shard more or less.
@@ -25,10 +26,10 @@ record ThresholdMetric(Measure measure, int shards, String sentence, Optional<St
     private static Optional<Metric> scaleOut(Measure measure, int threshold, List<ShardLoad> loads) {
         SortedMap<ShardId, Double> primaries = new TreeMap<>();
         loads.forEach(load -> primaries.put(load.shard(), load.ofPrimary(measure)));
-        double usual = HotShard.median(
-                loads.stream().mapToDouble(load -> load.ofPrimary(measure)).toArray());
-        List<PodLoad> reached = pods(measure, loads).stream()
+        double usual = HotShard.median(primaries);
+        List<PodLoad> reached = pods(loads)
                 .filter(pod -> pod.primary() && pod.value(measure) >= threshold)
+                .sorted(by(measure).reversed())
                 .toList();
         if (reached.isEmpty()) {
             return Optional.empty();
@@ -44,7 +45,7 @@ record ThresholdMetric(Measure measure, int shards, String sentence, Optional<St
     }
 
     private static Metric scaleIn(Measure measure, int threshold, List<ShardLoad> loads) {
-        PodLoad busiest = pods(measure, loads).getFirst();
+        PodLoad busiest = pods(loads).max(by(measure)).orElseThrow();
         return new ThresholdMetric(
                 measure,
                 busiest.value(measure) < threshold ? Math.max(1, loads.size() - 1) : loads.size(),
@@ -52,13 +53,17 @@ record ThresholdMetric(Measure measure, int shards, String sentence, Optional<St
                 Optional.empty());
     }
 
-    /** Returns all pods, the busiest first. */
-    private static List<PodLoad> pods(Measure measure, List<ShardLoad> loads) {
-        return loads.stream()
-                .flatMap(load -> load.pods().stream())
-                .sorted(Comparator.comparingDouble((PodLoad pod) -> pod.value(measure))
-                        .reversed())
-                .toList();
+    @Override
+    public String memoryField() {
+        return "scaleOut.memoryPercent";
+    }
+
+    private static Stream<PodLoad> pods(List<ShardLoad> loads) {
+        return loads.stream().flatMap(load -> load.pods().stream());
+    }
+
+    private static Comparator<PodLoad> by(Measure measure) {
+        return Comparator.comparingDouble(pod -> pod.value(measure));
     }
 
     private static String load(Measure measure, PodLoad pod) {

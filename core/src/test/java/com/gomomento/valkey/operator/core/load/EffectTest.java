@@ -86,6 +86,20 @@ class EffectTest {
                                 + " so use SPUBLISH or raise resources.cpu");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"targetMemoryPercent", "scaleOut.memoryPercent"})
+    void theHoldOfAFullCacheNamesTheFieldOfItsPolicy(String field) {
+        Map<Measure, Integer> memory = Map.of(Measure.MEMORY, 60);
+        Policy policy = field.startsWith("target") ? Policy.Targets.of(memory) : Policy.Thresholds.of(memory, Map.of());
+        spec = new Autoscaling(3, 60, policy, Autoscaling.Timing.OUT, Autoscaling.Timing.IN, false);
+        evicts = true;
+        data = 300;
+        written = 100;
+        after(HOUR);
+
+        assertThat(hold()).contains("remove " + field + ",");
+    }
+
     @Test
     void anOverheadOfEachServerGetsOneStep() {
         overhead = 90;

@@ -155,9 +155,13 @@ public record Adoption(
             ClusterDeclaration cluster, AdoptionPort.Found found, Credentials credentials, Optional<Trust> tls) {
         SortedMap<NodeName, ActionResult> loads =
                 valkey.users().orElseThrow().loadAs(V06Users.OPERATOR, targets(found, found.password(), tls));
-        SortedMap<NodeName, NodeReport> reports = valkey.observe(targets(found, credentials.operator(), tls));
+        List<Target> servers = targets(found, credentials.operator(), tls);
+        SortedMap<NodeName, NodeReport> reports = valkey.observe(servers);
+        // Counted again, because the old user may have got no answer. A missing count could let shards go unasked.
+        SortedMap<NodeName, Integer> counts =
+                valkey.users().orElseThrow().countShardsAs(InternalUsers.OPERATOR, servers);
         Optional<NodeName> silent = reports.keySet().stream()
-                .filter(name -> !(reports.get(name) instanceof Reachable))
+                .filter(name -> !(reports.get(name) instanceof Reachable && counts.containsKey(name)))
                 .findFirst();
         if (silent.isPresent()) {
             String ours = AccessFile.render(List.of(), credentials).users();
@@ -177,12 +181,7 @@ public record Adoption(
                 .flatMap(told -> told.view().voters().stream())
                 .map(MemberBelief::id)
                 .collect(Collectors.toSet());
-        // Counted again, because only now all servers have answered.
-        List<Integer> counts = found.running().stream()
-                .map(server)
-                .map(told -> told.view().voters().size())
-                .toList();
-        AdoptedSize size = AdoptedSize.of(cluster, found, counts);
+        AdoptedSize size = AdoptedSize.of(cluster, found, counts.values());
         boolean formed = found.hasServed() || !owners.isEmpty();
         return size.obstacle()
                 .or(() -> ActionJournal.error(

@@ -18,6 +18,7 @@ import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.load.Autoscaling;
 import com.gomomento.valkey.operator.core.load.Measure;
 import com.gomomento.valkey.operator.core.load.Policy;
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.model.ServiceOptions;
@@ -26,6 +27,7 @@ import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.port.ActionResult;
@@ -37,6 +39,7 @@ import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,8 +75,18 @@ class AdoptionTest {
         when(port.adopt(any(), any(), anyBoolean(), any())).thenReturn(APPLIED);
         when(port.finish(any())).thenReturn(APPLIED);
         when(users.loadAs(any(), any())).thenReturn(new TreeMap<>());
-        when(users.countShardsAs(any(), any())).thenReturn(new TreeMap<>());
+        when(users.countShardsAs(any(), any())).thenAnswer(_ -> counts());
         when(users.list(any())).thenReturn(new TreeMap<>());
+    }
+
+    private SortedMap<NodeName, Integer> counts() {
+        SortedMap<NodeName, Integer> counts = new TreeMap<>();
+        for (NodeRecord member : found().running()) {
+            if (cluster.scene.node(member.name()).report() instanceof NodeReport.Reachable told) {
+                counts.put(member.name(), told.view().voters().size());
+            }
+        }
+        return counts;
     }
 
     private AdoptionPort.Found found() {
@@ -230,9 +243,18 @@ class AdoptionTest {
     @Test
     void shardsStayEvenIfTheOldUserCannotCountThem() {
         growTo(3);
-        when(users.countShardsAs(any(), any())).thenReturn(new TreeMap<>());
+        when(users.countShardsAs(eq("_momento_operator"), any())).thenReturn(new TreeMap<>());
         cluster.step();
         verify(port).tell(any(), contains("3 shards own slots"));
+        verify(port, never()).adopt(any(), any(), anyBoolean(), any());
+    }
+
+    @Test
+    void theAdoptionWaitsWhileNobodyCanCountTheShards() {
+        growTo(3);
+        when(users.countShardsAs(any(), any())).thenReturn(new TreeMap<>());
+        cluster.step();
+        verify(port).tell(any(), contains("waiting until"));
         verify(port, never()).adopt(any(), any(), anyBoolean(), any());
     }
 

@@ -15,11 +15,11 @@ import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener.Verb;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,18 +31,13 @@ class AutoscalingTest {
     @Test
     @Tag("long")
     void bothPoliciesGrowAndShrinkClustersAmongFaults() {
-        List<Course.Result> results = LongStream.iterate(11_000_000, seed -> seed + 1)
+        Stream<Scenario> worlds = LongStream.iterate(11_000_000, seed -> seed + 1)
                 .mapToObj(seed -> seed % 4 == 0 ? Scenarios.drawMixed(seed) : Scenarios.drawInAnyTier(seed))
                 .filter(world -> world.has(Trait.AUTOSCALING)
                         && !world.clusters().getFirst().reach().isStandalone())
-                .limit(40)
-                .toList()
-                .parallelStream()
-                .map(world -> Course.run(world, false))
-                .toList();
+                .limit(40);
 
-        assertThat(results.stream().map(SeedsTest::failure)).containsOnly("");
-        assertThat(results.stream().flatMap(result -> result.counters().keySet().stream()))
+        assertThat(SeedsTest.countedWithoutFailure(worlds))
                 .contains(
                         "scaled out by Targets",
                         "scaled in by Targets",

@@ -37,6 +37,17 @@ class SeedsTest {
                 .orElse("");
     }
 
+    /** Runs the worlds, asserts that none fails, and returns the names of all that they have counted. */
+    static List<String> countedWithoutFailure(Stream<Scenario> worlds) {
+        List<Course.Result> results = worlds.toList().parallelStream()
+                .map(world -> Course.run(world, false))
+                .toList();
+        assertThat(results.stream().map(SeedsTest::failure)).containsOnly("");
+        return results.stream()
+                .flatMap(result -> result.counters().keySet().stream())
+                .toList();
+    }
+
     private static List<String> failures(LongStream seeds) {
         return failures(seeds, Scenarios::draw);
     }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.sim.valkey.Server;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,8 +71,6 @@ class TwoOperatorsTest {
     void aFailoverIsNoSlowerThanWithoutALease(String cluster) {
         for (int salt = 1; salt <= 2; salt++) {
             String rest = "machines=6 " + cluster + "KILL_LEAD_WITH_PRIMARY@" + FAULT_AT + "/" + salt;
-            System.out.println(
-                    "OUT " + rest + " " + outageMillis(TWO + "LEASE " + rest) + " " + outageMillis(TWO + rest));
             assertThat(outageMillis(TWO + "LEASE " + rest)).isBetween(TICK, outageMillis(TWO + rest) + 500);
         }
     }
@@ -127,17 +125,12 @@ class TwoOperatorsTest {
     @Test
     @Tag("long")
     void noWorldWithALeaseFails() {
-        List<Course.Result> results = LongStream.iterate(FIRST_SEED_WITH_A_LEASE, seed -> seed + 1)
+        Stream<Scenario> worlds = LongStream.iterate(FIRST_SEED_WITH_A_LEASE, seed -> seed + 1)
                 .mapToObj(Scenarios::drawInAnyTier)
                 .filter(world -> world.operators() > 1 && world.has(Trait.LEASE))
-                .limit(60)
-                .toList()
-                .parallelStream()
-                .map(world -> Course.run(world, false))
-                .toList();
+                .limit(60);
 
-        assertThat(results.stream().map(SeedsTest::failure)).containsOnly("");
-        assertThat(results.stream().flatMap(result -> result.counters().keySet().stream()))
+        assertThat(SeedsTest.countedWithoutFailure(worlds))
                 .containsAll(LeadFaults.KINDS.stream().map(Sometimes::struck).toList());
     }
 }

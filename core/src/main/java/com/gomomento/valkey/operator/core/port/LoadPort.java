@@ -35,11 +35,13 @@ public interface LoadPort {
      * @param specShards {@code spec.shards}
      * @param autoscaling {@code spec.autoscaling}
      * @param scale {@code status.autoscaling}
+     * @param scaleIncomplete whether {@code desiredShards} and {@code shards} differ there, because another release has written only one
      */
     record Cluster(
             KubernetesPort.Present present,
             String version,
             int specShards,
             Optional<Autoscaling> autoscaling,
-            Optional<Scale> scale) {}
+            Optional<Scale> scale,
+            boolean scaleIncomplete) {}
 }

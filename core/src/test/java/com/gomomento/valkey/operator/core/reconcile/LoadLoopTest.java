@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.load.Policy;
 import com.gomomento.valkey.operator.core.load.Reading;
 import com.gomomento.valkey.operator.core.load.Scale;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.LoadSample;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
@@ -34,6 +35,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which samples are published, and which are acted on. All nodes are nearly full. */
 class LoadLoopTest implements LoadPort, ValkeyPort {
@@ -48,6 +52,8 @@ class LoadLoopTest implements LoadPort, ValkeyPort {
     private Optional<Autoscaling> spec =
             Optional.of(new Autoscaling(1, 9, Policy.Targets.of(Map.of(Measure.MEMORY, 60)), AT_ONCE, AT_ONCE, false));
     private Optional<Scale> stored = Optional.empty();
+    private boolean incomplete;
+    private int writes;
     private double cores;
     private Duration serversClock = Duration.ZERO;
 
@@ -143,6 +149,45 @@ class LoadLoopTest implements LoadPort, ValkeyPort {
         assertThat(stored).isEmpty();
     }
 
+    /** Otherwise each start of the operator would write the status of every autoscaled cluster. */
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 1"})
+    void aSizeThatStaysIsWrittenOnlyToCompleteTheStatusOfAnotherRelease(boolean ofAnotherRelease, int expected) {
+        idleAtTheSmallestSize();
+        incomplete = ofAnotherRelease;
+        rounds(4);
+        assertThat(writes).isEqualTo(expected);
+    }
+
+    /** Every new cluster is idle, so each would begin with an Event about a scale-in that nobody expects. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noHoldIsToldAboutTheLoadOfAClusterThatIsForming(boolean hasClaimedSlots) {
+        idleAtTheSmallestSize();
+        scene.formed = hasClaimedSlots;
+        scene.published = Optional.of(ClusterState.CREATING);
+        scene.node(1, 1).linkUp = false;
+        rounds(4);
+        assertThat(events).isEmpty();
+
+        scene.formed = true;
+        scene.published = Optional.of(ClusterState.ACTIVE);
+        scene.node(1, 1).linkUp = true;
+        rounds(1);
+        assertThat(events).as("this sample began while the cluster was forming").isEmpty();
+        rounds(1);
+        assertThat(events)
+                .singleElement()
+                .asString()
+                .startsWith("would scale in")
+                .endsWith("minShards is 3");
+    }
+
+    private void idleAtTheSmallestSize() {
+        spec = Optional.of(new Autoscaling(3, 9, Policy.Targets.of(Map.of(Measure.CPU, 60)), AT_ONCE, AT_ONCE, false));
+        stored = Optional.of(new Scale(3, Optional.empty()));
+    }
+
     @Override
     public Optional<Cluster> observe(ClusterKey key) {
         Catalog catalog = new Catalog(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
@@ -155,7 +200,8 @@ class LoadLoopTest implements LoadPort, ValkeyPort {
                 "1",
                 3,
                 spec,
-                stored));
+                stored,
+                incomplete));
     }
 
     @Override
@@ -202,6 +248,8 @@ class LoadLoopTest implements LoadPort, ValkeyPort {
     @Override
     public ActionResult scale(Cluster observed, Optional<Scale> scale) {
         stored = scale;
+        incomplete = false;
+        writes++;
         scene.shards = scale.map(Scale::shards).orElse(3);
         return new ActionResult.Applied();
     }

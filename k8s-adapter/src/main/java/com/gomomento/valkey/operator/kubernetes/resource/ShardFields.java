@@ -15,8 +15,10 @@ import java.util.Optional;
  * @param shards {@code spec.shards}
  * @param autoscaling {@code spec.autoscaling}, with bounds that allow at most 500 members
  * @param scale {@code status.autoscaling}. Momento's releases write only {@code desiredShards} there, and earlier builds only {@code shards}.
+ * @param scaleIncomplete whether one of these two is missing or out of date
  */
-public record ShardFields(int shards, Optional<Autoscaling> autoscaling, Optional<Scale> scale) {
+public record ShardFields(
+        int shards, Optional<Autoscaling> autoscaling, Optional<Scale> scale, boolean scaleIncomplete) {
 
     private static final Map<Measure, String> TARGETS =
             Map.of(Measure.CPU, "targetCpuPercent", Measure.MEMORY, "targetMemoryPercent");
@@ -29,12 +31,13 @@ public record ShardFields(int shards, Optional<Autoscaling> autoscaling, Optiona
         Fields spec = root.object("spec");
         Fields status = root.object("status").object("autoscaling");
         Optional<Integer> desired = status.integer("desiredShards");
+        Optional<Integer> stored = status.integer("shards");
         return new ShardFields(
                 spec.requiredInteger("shards"),
                 spec.has("autoscaling") ? Optional.of(autoscaling(spec)) : Optional.empty(),
-                status.integer("shards")
-                        .or(() -> desired)
-                        .map(chosen -> new Scale(chosen, status.time("lastScaleTime"), FindingFields.read(status))));
+                stored.or(() -> desired)
+                        .map(chosen -> new Scale(chosen, status.time("lastScaleTime"), FindingFields.read(status))),
+                !stored.equals(desired));
     }
 
     /** Returns the size in force. With autoscaling, {@code spec.shards} is only the first one. */

@@ -77,7 +77,12 @@ public final class KubernetesLoadPort implements LoadPort {
         }
         ShardFields fields = ShardFields.of(seen.get().value().resource());
         return Optional.of(new Cluster(
-                present, seen.get().resourceVersion(), fields.shards(), fields.autoscaling(), fields.scale()));
+                present,
+                seen.get().resourceVersion(),
+                fields.shards(),
+                fields.autoscaling(),
+                fields.scale(),
+                fields.scaleIncomplete()));
     }
 
     @Override

@@ -59,4 +59,16 @@ class ShardFieldsTest {
     void theStoredSizeOfEveryReleaseCounts(String status, int shards) {
         assertThat(read("scaleOut: {cpuPercent: 70}", status).inForce()).isEqualTo(shards);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', false",
+        "desiredShards: 3, true",
+        "shards: 4, true",
+        "'shards: 4, desiredShards: 3', true",
+        "'shards: 4, desiredShards: 4', false"
+    })
+    void aStatusOfAnotherReleaseIsIncomplete(String status, boolean incomplete) {
+        assertThat(read("scaleOut: {cpuPercent: 70}", status).scaleIncomplete()).isEqualTo(incomplete);
+    }
 }

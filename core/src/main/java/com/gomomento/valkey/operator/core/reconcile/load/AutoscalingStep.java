@@ -72,7 +72,11 @@ public final class AutoscalingStep {
                 case Decision.Change change -> change(cluster, change, outcome.findings(), now);
                 case Decision.Hold hold -> {
                     note(cluster, outcome.findings());
-                    tell(cluster, hold, now);
+                    // A sample spans two rounds. The load of a cluster that is forming says nothing about its size.
+                    if (!isForming(cluster)
+                            && previous.filter(AutoscalingStep::isForming).isEmpty()) {
+                        tell(cluster, hold, now);
+                    }
                 }
                 case Decision.Stay _ -> note(cluster, outcome.findings());
             }
@@ -132,6 +136,14 @@ public final class AutoscalingStep {
         return active && !declared.deleting() ? Optional.empty() : Optional.of("the cluster is not Active");
     }
 
+    private static boolean isForming(LoadPort.Cluster cluster) {
+        return declaration(cluster).formedAt().isEmpty()
+                || cluster.present()
+                        .published()
+                        .filter(status -> status.state() == ClusterState.CREATING)
+                        .isPresent();
+    }
+
     private static List<ShardLoad> loads(
             List<ClusterStatus.Node> nodes, SortedMap<NodeName, Utilization> utilization, Map<NodeName, Work> work) {
         SortedMap<ShardId, List<PodLoad>> pods = new TreeMap<>();
@@ -150,10 +162,10 @@ public final class AutoscalingStep {
                 .toList();
     }
 
-    /** Stores what was learnt while the size stays. The first round always writes, which completes a status of another release. */
+    /** Stores what was learnt while the size stays. It also completes a status of another release. */
     private void note(LoadPort.Cluster cluster, Findings findings) {
         cluster.scale()
-                .filter(scale -> previous.isEmpty() || !scale.findings().equals(findings))
+                .filter(scale -> cluster.scaleIncomplete() || !scale.findings().equals(findings))
                 .ifPresent(scale ->
                         store(cluster, Optional.of(new Scale(scale.shards(), scale.lastScaleTime(), findings))));
     }

@@ -37,7 +37,8 @@ final class SimLoadPort implements LoadPort {
                 Long.toString(seen.get().version()),
                 content.spec().shards(),
                 content.spec().autoscaling(),
-                content.scale()));
+                content.scale(),
+                false));
     }
 
     @Override

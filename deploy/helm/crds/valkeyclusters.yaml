@@ -192,6 +192,57 @@ spec:
                             Example: valkey-password
                           minLength: 1
                           maxLength: 253
+                    secret:
+                      type: object
+                      description: Shapes the Secret that the operator writes for applications.
+                      properties:
+                        name:
+                          type: string
+                          description: >-
+                            Name of the Secret. If it is not set, the name is {cluster}-app. After a change, the operator writes the new
+                            Secret with the same password, and then deletes the old one. Up to 253 characters. Example: shop-cache
+                          maxLength: 253
+                          pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$
+                        labels:
+                          type: object
+                          description: >-
+                            Labels of this Secret alone. They come before commonLabels. Up to 32 entries. Example: {team: shop}
+                          maxProperties: 32
+                          additionalProperties:
+                            type: string
+                            maxLength: 63
+                            pattern: ^([A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?)?$
+                          x-kubernetes-validations:
+                            - rule: "!self.exists(name, name.matches('^(valkey[.]gomomento[.]com/.*|app[.]kubernetes[.]io/(name|instance|managed-by)|kubernetes[.]io/service-name|endpointslice[.]kubernetes[.]io/managed-by)$'))"
+                              messageExpression: >-
+                                'labels has \'' + self.filter(name, name.matches('^(valkey[.]gomomento[.]com/.*|app[.]kubernetes[.]io/(name|instance|managed-by)|kubernetes[.]io/service-name|endpointslice[.]kubernetes[.]io/managed-by)$'))[0]
+                                + '\', which is reserved for the operator'
+                              message: labels has a name that is reserved for the operator
+                            - rule: "!self.exists(name, !name.matches('^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$'))"
+                              messageExpression: >-
+                                'labels has \'' + self.filter(name, !name.matches('^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$'))[0]
+                                + '\', allowed is a name such as team or example.com/team'
+                              message: labels may only have names such as team or example.com/team
+                        annotations:
+                          type: object
+                          description: >-
+                            Annotations of this Secret alone, such as those of a tool that copies it to other namespaces. They come before
+                            commonAnnotations. Up to 32 entries. Example: {reflector.v1.k8s.emberstack.com/reflection-allowed: "true"}
+                          maxProperties: 32
+                          additionalProperties:
+                            type: string
+                            maxLength: 4096
+                          x-kubernetes-validations:
+                            - rule: "!self.exists(name, name.matches('^(valkey[.]gomomento[.]com/.*|app[.]kubernetes[.]io/(name|instance|managed-by)|kubernetes[.]io/service-name|endpointslice[.]kubernetes[.]io/managed-by)$'))"
+                              messageExpression: >-
+                                'annotations has \'' + self.filter(name, name.matches('^(valkey[.]gomomento[.]com/.*|app[.]kubernetes[.]io/(name|instance|managed-by)|kubernetes[.]io/service-name|endpointslice[.]kubernetes[.]io/managed-by)$'))[0]
+                                + '\', which is reserved for the operator'
+                              message: annotations has a name that is reserved for the operator
+                            - rule: "!self.exists(name, !name.matches('^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$'))"
+                              messageExpression: >-
+                                'annotations has \'' + self.filter(name, !name.matches('^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$'))[0]
+                                + '\', allowed is a name such as team or example.com/team'
+                              message: annotations may only have names such as team or example.com/team
                     gracePeriodSeconds:
                       type: integer
                       description: >-
@@ -787,8 +838,8 @@ spec:
                   type: object
                   description: >-
                     Annotations for every object that the operator creates for this cluster. Changes and removals reach the existing
-                    objects, and replace no pod. podAnnotations and the annotations of a Service come first. Up to 32 entries.
-                    Example: {example.com/owner: shop}
+                    objects, and replace no pod. podAnnotations and the annotations of a Service come first. Those of tools that
+                    copy Secrets never reach the internal Secrets. Up to 32 entries. Example: {example.com/owner: shop}
                   maxProperties: 32
                   additionalProperties:
                     type: string

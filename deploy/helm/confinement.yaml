@@ -106,11 +106,15 @@ spec:
         || ['externalIPs', 'externalName'].all(field, !(field in object.spec)
         || variables.updates && field in oldObject.spec && object.spec[field] == oldObject.spec[field])
 
-    - message: "slice-service: an EndpointSlice of the operator must belong to a Service whose name ends in -primary, -replicas or -external"
+    - message: >-
+        slice-service: an EndpointSlice of the operator must belong to a Service whose name ends in -primary, -replicas or -external,
+        unless it has no ports and the name {service}-addresses
       reason: Forbidden
       expression: >-
         variables.resource != 'endpointslices' || variables.deletes
         || object.metadata.?labels[?'kubernetes.io/service-name'].orValue('').matches('^$|-(primary|replicas|external)$')
+        || object.metadata.name == object.metadata.labels['kubernetes.io/service-name'] + '-addresses'
+        && (!has(object.ports) || object.ports == null || size(object.ports) == 0)
 
     - message: "budget-selector: a PodDisruptionBudget of the operator may select only the operator's pods"
       reason: Forbidden

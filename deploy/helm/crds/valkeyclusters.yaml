@@ -110,6 +110,13 @@ spec:
                     Cluster divides the data among shards, and needs clients that support Valkey Cluster. Standalone is one primary
                     with its replicas behind a Service, for every client. It cannot be changed. If it is not set, it is Cluster.
                   enum: [Cluster, Standalone]
+                addresses:
+                  type: string
+                  description: >-
+                    With Stable, a sharded cluster sends clients to Services that outlive its pods, replicasPerShard + 2 for each shard.
+                    With Pod, it sends them to the pods, as clients need that reach pods but no Service. If it is not set, a new cluster
+                    has Stable, and a running one keeps what it has. A standalone cluster always has Services.
+                  enum: [Stable, Pod]
                 shards:
                   type: integer
                   format: int32

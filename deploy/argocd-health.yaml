@@ -11,6 +11,11 @@ resource.customizations.health.valkey.gomomento.com_ValkeyCluster: |
   if data.state == "Following" and status.state == "Creating" then
     return {status = "Suspended", message = "the import follows its source until spec.bootstrap.import.cutOver is true"}
   end
+  for _, condition in ipairs(status.conditions or {}) do
+    if condition.type == "Stalled" and condition.status == "False" then
+      return {status = "Progressing", message = status.message}
+    end
+  end
   local health = {Active = "Healthy", Invalid = "Degraded", Failed = "Degraded"}
   return {status = health[status.state] or "Progressing", message = status.message}
 resource.customizations.health.valkey.gomomento.com_ValkeyBackup: |

@@ -28,3 +28,9 @@ class Health(unittest.TestCase):
                 ("Invalid", "import", "Following", "Degraded")):
             status = f'{{observedGeneration = 1, state = "{state}", {part} = {{state = "{progress}"}}}}'
             self.assertEqual(expected, health("ValkeyCluster", status), status)
+
+    def test_invalid_cluster_is_degraded_only_after_the_wait_for_late_inputs(self) -> None:
+        for stalled, expected in (("False", "Progressing"), ("True", "Degraded")):
+            conditions = f'{{{{type = "Ready", status = "False"}}, {{type = "Stalled", status = "{stalled}"}}}}'
+            status = f'{{observedGeneration = 1, state = "Invalid", conditions = {conditions}}}'
+            self.assertEqual(expected, health("ValkeyCluster", status), status)

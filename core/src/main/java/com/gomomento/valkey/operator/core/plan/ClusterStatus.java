@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.volume.UnusedVolume;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,8 @@ import java.util.stream.Stream;
  * @param restoreRequest {@code status.restoreRequest}; empty if no restore into the running cluster was ever asked for
  * @param binding {@code status.binding.name}; empty while the cluster has no Secret for applications
  * @param unusedVolumes {@code status.unusedVolumes}
+ * @param awaitingSince when the wait for a late input began. It is present only while the condition {@link #STALLED} is false, and is
+ *     stored as that condition's transition time.
  */
 @RecordBuilder
 public record ClusterStatus(
@@ -64,7 +67,8 @@ public record ClusterStatus(
         Optional<StoredSpec> specInForce,
         Optional<RestoreRequest> restoreRequest,
         Optional<String> binding,
-        List<UnusedVolume> unusedVolumes)
+        List<UnusedVolume> unusedVolumes,
+        Optional<Instant> awaitingSince)
         implements ClusterStatusBuilder.With {
 
     public static final String PROGRESSING = "Progressing";

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
@@ -226,5 +227,20 @@ final class NextLedger {
         Succession.missed(situation)
                 .forEach(id -> times.put(id, situation.missing().missedSince(id)));
         return times;
+    }
+
+    /** Forgets definite refusals when the spec changes, so that they are not reported for the new spec and do not delay it. */
+    static Ledger withoutOldRefusals(Ledger ledger, Optional<ClusterSpec> valid) {
+        boolean changed = !ledger.refusals().isEmpty()
+                && valid.flatMap(spec -> ledger.lastGood()
+                                .filter(old -> old.generation() != spec.generation()
+                                        || !PodRecipe.haveSameTemplate(old, spec)))
+                        .isPresent();
+        if (!changed) {
+            return ledger;
+        }
+        SortedMap<String, Ledger.Refusal> unanswered = new TreeMap<>(ledger.refusals());
+        unanswered.values().removeIf(Ledger.Refusal::definite);
+        return ledger.withRefusals(unanswered);
     }
 }

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.plan;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
-import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Observation;
@@ -61,6 +60,7 @@ import com.gomomento.valkey.operator.core.plan.slots.RebalanceRule;
 import com.gomomento.valkey.operator.core.plan.status.Advice;
 import com.gomomento.valkey.operator.core.plan.status.DiagnosisRule;
 import com.gomomento.valkey.operator.core.plan.status.Heartbeat;
+import com.gomomento.valkey.operator.core.plan.status.LateInputs;
 import com.gomomento.valkey.operator.core.plan.status.LongWait;
 import com.gomomento.valkey.operator.core.plan.status.NextStatus;
 import com.gomomento.valkey.operator.core.plan.status.NextSteps;
@@ -80,8 +80,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Decides the next step of one cluster with an ordered list of rules. Each rule looks for one gap between spec and observation.
@@ -265,21 +263,21 @@ public final class Planner {
                 SpecInForce.of(written, resolution, observation, published, remembered.of(written.uid(), now));
         ClusterDeclaration declaration = inForce.declaration();
         boolean valid = inForce.source() == SpecInForce.Source.WRITTEN;
-        Ledger ledger =
-                withoutOldRefusals(remembered.of(declaration.uid(), now), valid ? inForce.spec() : Optional.empty());
+        Ledger ledger = NextLedger.withoutOldRefusals(
+                remembered.of(declaration.uid(), now), valid ? inForce.spec() : Optional.empty());
         Draft draft = new Draft(declaration.key(), ledger, now, QUIET_POLL);
         Heartbeat heartbeat = Heartbeat.of(published, draft, ledger, now);
         observation.access().warnings().forEach(draft::tellOnce);
 
         inForce.fault().ifPresent(fault -> draft.because(Reason.Kind.INPUT, fault));
+        LateInputs late = new LateInputs(published, now);
         if (inForce.spec().isEmpty()) {
             ClusterStatus status = StatusWithoutSpec.unresolved(
                     declaration,
                     published,
                     observation.kubernetes().pods(),
                     inForce.fault().orElseThrow());
-            Plan plan = reportOnly(status, heartbeat, draft, ledger);
-            return new Explanation(plan, draft.parts());
+            return new Explanation(reportOnly(late.await(status, draft), heartbeat, draft, ledger), draft.parts());
         }
         Basis basis = inForce.source() == SpecInForce.Source.PODS ? Basis.PODS : Basis.DECLARED;
         if (basis == Basis.DECLARED) {
@@ -307,7 +305,7 @@ public final class Planner {
             draft.because(Reason.Kind.PAUSED, "nothing is changed while spec.paused is true");
         }
         LongWait.tell(situation, draft);
-        ClusterStatus status = NextStatus.of(situation, draft)
+        ClusterStatus status = late.await(NextStatus.of(situation, draft), draft)
                 .withSpecInForce(inForce.toStore(
                         written, published, isAccepted(declared, draft), UnprovenSpec.previous(declared)));
         tellTransition(situation, status, draft);
@@ -333,21 +331,6 @@ public final class Planner {
                         .recipe()
                         .directives()
                         .equals(declared.inputs().directives().wishText());
-    }
-
-    /** Forgets definite refusals when the spec changes, so that they are not reported for the new spec and do not delay it. */
-    private static Ledger withoutOldRefusals(Ledger ledger, Optional<ClusterSpec> valid) {
-        boolean changed = !ledger.refusals().isEmpty()
-                && valid.flatMap(spec -> ledger.lastGood()
-                                .filter(old -> old.generation() != spec.generation()
-                                        || !PodRecipe.haveSameTemplate(old, spec)))
-                        .isPresent();
-        if (!changed) {
-            return ledger;
-        }
-        SortedMap<String, Ledger.Refusal> unanswered = new TreeMap<>(ledger.refusals());
-        unanswered.values().removeIf(Ledger.Refusal::definite);
-        return ledger.withRefusals(unanswered);
     }
 
     private static void apply(List<Rule> rules, SpecInForce inForce, Situation situation, Draft draft) {

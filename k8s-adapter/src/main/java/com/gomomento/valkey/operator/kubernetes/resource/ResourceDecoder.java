@@ -251,7 +251,15 @@ public final class ResourceDecoder {
                 .backup(BackupDecoder.summary(status))
                 .fill(BackupDecoder.fill(status))
                 .restoreRequest(BackupDecoder.request(status))
+                .awaitingSince(status.objects("conditions").stream()
+                        .filter(condition -> isAwaiting(readCondition(condition)))
+                        .findFirst()
+                        .flatMap(condition -> condition.time("lastTransitionTime")))
                 .build());
+    }
+
+    private static boolean isAwaiting(ClusterStatus.Condition condition) {
+        return condition.type().equals(ClusterStatus.STALLED) && !condition.holds();
     }
 
     private static ClusterStatus.Condition readCondition(Fields condition) {

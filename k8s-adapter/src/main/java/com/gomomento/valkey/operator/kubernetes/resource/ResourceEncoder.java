@@ -178,7 +178,10 @@ public final class ResourceEncoder {
         for (ClusterStatus.Condition condition : status.conditions()) {
             String holds = condition.holds() ? "True" : "False";
             Transition last = before.get(condition.type());
-            Instant since = last != null && last.status().equals(holds) ? last.at() : now;
+            Instant changed = last != null && last.status().equals(holds) ? last.at() : now;
+            Instant since = condition.type().equals(ClusterStatus.STALLED)
+                    ? status.awaitingSince().orElse(changed)
+                    : changed;
             SequencedMap<String, Object> json = new LinkedHashMap<>();
             json.put("type", condition.type());
             json.put("status", holds);

@@ -55,6 +55,22 @@ class ResourceEncoderTest {
         assertThat(ResourceDecoder.clusterStatus(cluster)).contains(STATUS);
     }
 
+    /** A restarted operator reads from there how long it has waited. A new spec begins a new wait while the condition stays false. */
+    @Test
+    void keepsTheStartOfAWaitInTheConditionStalled() {
+        CustomObject cluster = cluster(Map.of());
+        for (String start : List.of("2026-11-30T11:57:00Z", "2026-11-30T11:59:00Z")) {
+            ClusterStatus waiting = STATUS.with()
+                    .conditions(List.of(new Condition("Stalled", false, "AwaitingInput", "")))
+                    .awaitingSince(Optional.of(Instant.parse(start)))
+                    .build();
+
+            cluster = with(cluster, "status", ResourceEncoder.clusterStatus(waiting, cluster, NOW));
+
+            assertThat(ResourceDecoder.clusterStatus(cluster)).contains(waiting);
+        }
+    }
+
     @Test
     void writesWhatOnlyPeopleAndTheScaleSubresourceRead() {
         JsonNode json = json(ResourceEncoder.clusterStatus(STATUS, cluster(Map.of()), NOW));

@@ -88,6 +88,7 @@ public final class StatusWithoutSpec {
                 .message(problem)
                 .observedGeneration(declaration.generation())
                 .conditions(NextStatus.withState(ClusterState.INVALID, creating, problem, kept))
+                .awaitingSince(Optional.empty())
                 .nodes(nodes)
                 .readyNodes(
                         (int) nodes.stream().filter(ClusterStatus.Node::ready).count())

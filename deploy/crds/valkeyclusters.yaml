@@ -109,6 +109,8 @@ spec:
                   description: >-
                     Cluster divides the data among shards, and needs clients that support Valkey Cluster. Standalone is one primary
                     with its replicas behind a Service, for every client. It cannot be changed. If it is not set, it is Cluster.
+                  # Otherwise Kubernetes would drop a mode without a value, and create a sharded cluster. The enum refuses it.
+                  nullable: true
                   enum: [Cluster, Standalone]
                 addresses:
                   type: string
@@ -135,6 +137,8 @@ spec:
                   maximum: 499
                 resources:
                   type: object
+                  nullable: true
+                  anyOf: [{enum: ['an object, such as {memory: 1Gi}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: CPU and memory of each pod, in place of those of the ValkeyConfig. Its spec.overrides must allow them.
                   properties:
                     cpu:
@@ -160,6 +164,7 @@ spec:
                       enum: [SameAsRequest, None]
                 valkey:
                   type: object
+                  nullable: true
                   description: >-
                     Server directives as in valkey.conf, which win over those of the ValkeyConfig. Its spec.overrides must allow them. Up
                     to 256 entries. Example: {maxmemory-policy: allkeys-lru}
@@ -176,6 +181,8 @@ spec:
                   enum: [Required, None]
                 password:
                   type: object
+                  nullable: true
+                  anyOf: [{enum: ['an object, such as {} or {secretRef: {name: NAME}}']}, {not: {enum: [true, false]}}]
                   description: >-
                     Gives the user default a password and the rights of an application, as requirepass does. With {}, the operator
                     generates the password, as it does for a cluster without any user. The Secret {cluster}-app has the address, the
@@ -183,6 +190,7 @@ spec:
                   properties:
                     secretRef:
                       type: object
+                      anyOf: [{enum: ['an object, such as {name: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                       description: Takes the password from a Secret of your own. The operator follows its changes.
                       required: [name]
                       properties:
@@ -201,6 +209,8 @@ spec:
                           maxLength: 253
                     secret:
                       type: object
+                      nullable: true
+                      anyOf: [{enum: ['an object, such as {name: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                       description: Shapes the Secret that the operator writes for applications.
                       properties:
                         name:
@@ -212,6 +222,7 @@ spec:
                           pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$
                         labels:
                           type: object
+                          nullable: true
                           description: >-
                             Labels of this Secret alone. They come before commonLabels. Up to 32 entries. Example: {team: shop}
                           maxProperties: 32
@@ -232,6 +243,7 @@ spec:
                               message: labels may only have names such as team or example.com/team
                         annotations:
                           type: object
+                          nullable: true
                           description: >-
                             Annotations of this Secret alone, such as those of a tool that copies it to other namespaces. They come before
                             commonAnnotations. Up to 32 entries. Example: {reflector.v1.k8s.emberstack.com/reflection-allowed: "true"}
@@ -259,6 +271,7 @@ spec:
                       maximum: 2592000
                 acl:
                   type: array
+                  nullable: true
                   description: >-
                     Client users. The user named default is off unless it is listed, password is set, or the cluster had a password
                     before. Up to 256 items.
@@ -267,6 +280,7 @@ spec:
                   x-kubernetes-list-map-keys: [username]
                   items:
                     type: object
+                    anyOf: [{enum: ['an object, such as {username: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                     required: [username]
                     x-kubernetes-validations:
                       - rule: >-
@@ -292,6 +306,7 @@ spec:
                             message: a username may contain only visible ASCII characters and no spaces
                       passwordHashes:
                         type: array
+                        nullable: true
                         description: >-
                           SHA-256 of each valid password, as 64 hex digits. Removing one closes all connections of the user. Up to
                           16 items. Example: the output of printf %s PASSWORD | sha256sum
@@ -306,12 +321,14 @@ spec:
                             message: each hash must be the SHA-256 of a password as 64 hex digits, such as the output of printf '%s' PASSWORD | sha256sum
                       passwordSecretRefs:
                         type: array
+                        nullable: true
                         description: >-
                           Keys of Secrets in the cluster's namespace, each with a valid password. The operator follows their
                           changes. Up to 8 items.
                         maxItems: 8
                         items:
                           type: object
+                          anyOf: [{enum: ['an object, such as {name: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                           required: [name]
                           properties:
                             name:
@@ -352,11 +369,13 @@ spec:
                           Default: true.
                       permissions:
                         type: array
+                        nullable: true
                         description: >-
                           What the user may do. Each permission is independent of the others. Up to 32 items.
                         maxItems: 32
                         items:
                           type: object
+                          anyOf: [{enum: ['an object, such as {roleRef: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                           required: [roleRef]
                           properties:
                             roleRef:
@@ -367,12 +386,14 @@ spec:
                               maxLength: 253
                             keys:
                               type: array
+                              nullable: true
                               description: >-
                                 The keys that these commands may use. If the list is empty, only commands without keys work. Up to
                                 64 items.
                               maxItems: 64
                               items:
                                 type: object
+                                anyOf: [{enum: ['an object, such as {pattern: cache:*}']}, {not: {minProperties: 1, maxProperties: 0}}]
                                 required: [pattern]
                                 properties:
                                   pattern:
@@ -389,6 +410,7 @@ spec:
                                     enum: [read, write, readwrite]
                             channels:
                               type: array
+                              nullable: true
                               description: >-
                                 Patterns for the names of the Pub/Sub channels that the user may use. Up to 64 items. Example:
                                 [news.*]
@@ -400,6 +422,7 @@ spec:
                                 pattern: ^[^\p{Z}\p{Cc}]*[^\p{Z}\p{Cc})]$
                 tls:
                   type: object
+                  anyOf: [{enum: ['an object, such as {secretRef: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: >-
                     Encrypts every connection and closes the plain port. It can only be set when the cluster is created; the
                     Secret can be changed later.
@@ -419,6 +442,7 @@ spec:
                       maxLength: 253
                     caSecretRef:
                       type: object
+                      anyOf: [{enum: ['an object, such as {name: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                       description: Takes the CAs from a Secret, in place of the key ca.crt of secretRef. Changes apply to running pods.
                       required: [name]
                       properties:
@@ -437,6 +461,7 @@ spec:
                           pattern: ^[-._a-zA-Z0-9]+$
                     caConfigMapRef:
                       type: object
+                      anyOf: [{enum: ['an object, such as {name: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                       description: Takes the CAs from a ConfigMap, in place of the key ca.crt of secretRef. Changes apply to running pods.
                       required: [name]
                       properties:
@@ -464,6 +489,8 @@ spec:
                         Default: false.
                 service:
                   type: object
+                  nullable: true
+                  anyOf: [{enum: ['an object, such as {type: LoadBalancer}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: Shapes the Services {cluster}-primary and {cluster}-replicas. It is only for mode Standalone.
                   x-kubernetes-validations:
                     - rule: "!has(self.loadBalancerSourceRanges) || self.loadBalancerSourceRanges.size() == 0 || has(self.type) && self.type == 'LoadBalancer'"
@@ -482,6 +509,7 @@ spec:
                       enum: [ClusterIP, NodePort, LoadBalancer]
                     annotations: &serviceAnnotations
                       type: object
+                      nullable: true
                       description: >-
                         Annotations for the Service, such as those that configure a load balancer. Up to 64 entries. Example:
                         {example.com/internal: "true"}
@@ -496,6 +524,7 @@ spec:
                           message: annotations may only have names that Kubernetes allows, such as team or example.com/team
                     loadBalancerSourceRanges: &sourceRanges
                       type: array
+                      nullable: true
                       description: >-
                         Networks from which the load balancer accepts clients. If the list is empty, it accepts all. Up to 64 items.
                         Example: [203.0.113.0/24]
@@ -536,6 +565,7 @@ spec:
                       description: With false, only the primary can be reached from outside, and the replicas' Service stays a ClusterIP.
                 external:
                   type: object
+                  anyOf: [{enum: ['an object, such as {domain: valkey.example.com}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: >-
                     Lets clients outside of Kubernetes reach a sharded cluster, through the Service {cluster}-external. It needs Valkey
                     9.0 or newer, and users with passwords.
@@ -568,6 +598,8 @@ spec:
                         Kubernetes. Default: true.
                     service:
                       type: object
+                      nullable: true
+                      anyOf: [{enum: ['an object, such as {type: LoadBalancer}']}, {not: {minProperties: 1, maxProperties: 0}}]
                       description: Shapes the Service.
                       x-kubernetes-validations:
                         - rule: "!has(self.loadBalancerSourceRanges) || self.loadBalancerSourceRanges.size() == 0 || !has(self.type) || self.type == 'LoadBalancer'"
@@ -601,10 +633,13 @@ spec:
                           maximum: 65535
                 placement:
                   type: object
+                  nullable: true
+                  anyOf: [{enum: ['an object, such as {zoneSpread: required}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: The zones and Kubernetes nodes that pods may run on.
                   properties:
                     zones:
                       type: array
+                      nullable: true
                       description: >-
                         Allowed values of the label topology.kubernetes.io/zone. If the list is empty, all zones are allowed. Up to
                         64 items. Example: [eu-west-1a, eu-west-1b]
@@ -624,6 +659,7 @@ spec:
                       enum: [bestEffort, required]
                     nodeSelector:
                       type: object
+                      nullable: true
                       description: >-
                         Labels that a Kubernetes node must have to run pods. Up to 64 entries. Example: {pool: cache}
                       maxProperties: 64
@@ -638,11 +674,13 @@ spec:
                           message: a key may have up to 63 letters, digits, '-', '_' and '.' after an optional DNS name and '/', such as example.com/pool
                     tolerations:
                       type: array
+                      nullable: true
                       description: >-
                         Taints that pods tolerate, as in the spec of a pod. Up to 64 items.
                       maxItems: 64
                       items:
                         type: object
+                        anyOf: [{enum: ['an object, such as {key: KEY, operator: Exists}']}, {not: {minProperties: 1, maxProperties: 0}}]
                         x-kubernetes-validations:
                           - rule: "has(self.key) && self.key != '' || has(self.operator) && self.operator == 'Exists'"
                             message: without a key, operator must be Exists
@@ -682,14 +720,17 @@ spec:
                               How many seconds a NoExecute taint is tolerated. If it is not set, there is no limit. Example: 300
                     affinity:
                       type: object
+                      nullable: true
                       description: As in the spec of a pod, on top of what the operator asks for. A change replaces the pods.
                       properties:
                         nodeAffinity:
                           type: object
+                          nullable: true
                           description: Kubernetes nodes to run on.
                           properties:
                             requiredDuringSchedulingIgnoredDuringExecution:
                               type: object
+                              nullable: true
                               description: What a Kubernetes node must meet.
                               properties:
                                 nodeSelectorTerms:
@@ -739,6 +780,7 @@ spec:
                                   preference: *nodeTerm
                         podAffinity: &podAffinity
                           type: object
+                          nullable: true
                           description: Pods of this namespace to run beside (podAffinity), or away from (podAntiAffinity).
                           properties:
                             requiredDuringSchedulingIgnoredDuringExecution:
@@ -774,6 +816,8 @@ spec:
                         podAntiAffinity: *podAffinity
                 livenessProbe:
                   type: object
+                  x-kubernetes-map-type: atomic
+                  anyOf: [{enum: ['an object, such as {failureThreshold: 360}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: >-
                     Adds a liveness probe to new pods. Set it only if an admission policy requires one. After failureThreshold
                     failures (by default one hour), the kubelet kills the server, and that pod's data is lost.
@@ -788,6 +832,7 @@ spec:
                       default: 360
                 podAnnotations:
                   type: object
+                  nullable: true
                   description: >-
                     Annotations for the pods. New and changed ones are also written to running pods. Removed ones disappear when a
                     pod is next replaced. Up to 64 entries. Example: {example.com/owner: shop}
@@ -808,6 +853,7 @@ spec:
                       message: podAnnotations may only have names that Kubernetes allows, such as team or example.com/team
                 podLabels:
                   type: object
+                  nullable: true
                   description: >-
                     Labels for the pods. New and changed ones are also written to running pods. Up to 64 entries. Example: {team:
                     shop}
@@ -822,6 +868,7 @@ spec:
                       message: names and values may have only letters and digits, with '-', '_' or '.' between them, as in example.com/team=shop
                 commonLabels:
                   type: object
+                  nullable: true
                   description: >-
                     Labels for every object that the operator creates for this cluster. Changes and removals reach the existing
                     objects, and replace no pod. On pods, podLabels come first. Up to 32 entries. Example: {team: shop}
@@ -843,6 +890,7 @@ spec:
                       message: commonLabels may only have names such as team or example.com/team
                 commonAnnotations:
                   type: object
+                  nullable: true
                   description: >-
                     Annotations for every object that the operator creates for this cluster. Changes and removals reach the existing
                     objects, and replace no pod. podAnnotations and the annotations of a Service come first. Those of tools that
@@ -871,6 +919,8 @@ spec:
                   pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$
                 securityContext:
                   type: object
+                  nullable: true
+                  anyOf: [{enum: ['an object, such as {runAsUser: 1000}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: >-
                     The user and the groups of the servers, and of the pods that move data or read volumes. Root is refused. A change
                     replaces the pods.
@@ -916,11 +966,13 @@ spec:
                   maxLength: 253
                 imagePullSecrets:
                   type: array
+                  nullable: true
                   description: >-
                     Secrets with which new pods pull their image. Up to 16 items.
                   maxItems: 16
                   items:
                     type: object
+                    anyOf: [{enum: ['an object, such as {name: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                     required: [name]
                     properties:
                       name:
@@ -931,6 +983,7 @@ spec:
                         maxLength: 253
                 autoscaling:
                   type: object
+                  anyOf: [{enum: ['an object, such as {minShards: 1, maxShards: 4, targetMemoryPercent: 70}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: >-
                     Lets the operator choose the number of shards by the pods' utilization. Then spec.shards is only the
                     first size, and status.autoscaling has the present one. Give it either targets, or thresholds in scaleOut and scaleIn.
@@ -1030,6 +1083,8 @@ spec:
                       maximum: 86400
                     scaleOut:
                       type: object
+                      anyOf: [{enum: ['an object, such as {cpuPercent: 70}']}, {not: {minProperties: 1, maxProperties: 0}}]
+                      nullable: true
                       description: When to add shards. With thresholds, one shard is added when any primary reaches any of them.
                       properties:
                         cpuPercent:
@@ -1069,6 +1124,8 @@ spec:
                           maximum: 86400
                     scaleIn:
                       type: object
+                      anyOf: [{enum: ['an object, such as {disabled: true}']}, {not: {minProperties: 1, maxProperties: 0}}]
+                      nullable: true
                       description: >-
                         When to remove shards. With thresholds, one shard is removed when every pod stays below all of them, and none is
                         removed if there are none.
@@ -1115,6 +1172,7 @@ spec:
                           maximum: 86400
                 storage:
                   type: object
+                  anyOf: [{enum: ['an object, such as {size: 4Gi}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: >-
                     Gives each pod a PersistentVolumeClaim with an append-only file. A shard that has lost all its copies starts from
                     its newest volume. Adding or removing it replaces the pods in a rolling update. Removing it deletes no claim.
@@ -1171,11 +1229,13 @@ spec:
                       default: Retain
                 backup:
                   type: object
+                  anyOf: [{enum: ['an object, such as {store: {s3: {bucket: NAME}}}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: Where backups are kept, when they are taken, and what happens to a shard that has lost all its copies.
                   required: [store]
                   properties:
                     store: &store
                       type: object
+                      anyOf: [{enum: ['an object, such as {s3: {bucket: NAME}}']}, {not: {minProperties: 1, maxProperties: 0}}]
                       description: Where the files are. Set either s3 or volume.
                       x-kubernetes-validations:
                         - rule: has(self.s3) != has(self.volume)
@@ -1187,6 +1247,7 @@ spec:
                       properties:
                         s3:
                           type: object
+                          anyOf: [{enum: ['an object, such as {bucket: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                           description: A bucket of Amazon S3, or of a service that is compatible with it.
                           required: [bucket]
                           # The rules are not on endpoint itself, because an error on a text quotes it, and a URL may hold a password.
@@ -1236,6 +1297,7 @@ spec:
                                 need it. If it is not set, it is true with an endpoint, and false without one.
                             credentialsSecretRef:
                               type: object
+                              anyOf: [{enum: ['an object, such as {name: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                               description: >-
                                 A Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and optionally AWS_SESSION_TOKEN.
                                 If it is not set, the credentials come from the service account, as with IRSA or EKS Pod Identity.
@@ -1249,11 +1311,13 @@ spec:
                                   maxLength: 253
                             caSecretRef:
                               type: object
+                              anyOf: [{enum: ['an object, such as {name: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                               description: A Secret with the key ca.crt, for an endpoint whose certificate comes from a private CA.
                               required: [name]
                               properties: *secretName
                             encryption:
                               type: object
+                              anyOf: [{enum: ['an object, such as {algorithm: AES256}']}, {not: {minProperties: 1, maxProperties: 0}}]
                               description: >-
                                 Asks for server-side encryption with each upload, as the policies of some buckets demand. If it is not
                                 set, the bucket's default applies. A restore does not need it.
@@ -1275,6 +1339,7 @@ spec:
                                   pattern: ^[!-~]+$
                         volume:
                           type: object
+                          anyOf: [{enum: ['an object, such as {claimName: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                           description: A PersistentVolumeClaim. Each backup is a folder on it.
                           required: [claimName]
                           properties:
@@ -1310,6 +1375,8 @@ spec:
                         If true, the schedule starts no backups. You can still create a ValkeyBackup. Default: false.
                     retention:
                       type: object
+                      anyOf: [{enum: ['an object, such as {count: 7}']}, {not: {minProperties: 1, maxProperties: 0}}]
+                      nullable: true
                       description: >-
                         The operator deletes the backups beyond count and those older than maxAge, with their files, also those that you
                         have started. It spares the newest completed backup, and those from before a loss of data.
@@ -1341,6 +1408,7 @@ spec:
                       enum: [Empty, Restore, Wait]
                 bootstrap:
                   type: object
+                  anyOf: [{enum: ['an object, such as {restore: {backupRef: NAME}}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: >-
                     The data that a new cluster begins with. Until it has arrived, commands on keys fail with NOPERM. It can only be set
                     when the cluster is created. It can be corrected later, and removed once the data has arrived.
@@ -1354,6 +1422,7 @@ spec:
                   properties:
                     restore:
                       type: object
+                      anyOf: [{enum: ['an object, such as {backupRef: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                       description: Fills the cluster from a backup, or from plain RDB files. The number of shards and the mode may differ from theirs.
                       x-kubernetes-validations:
                         - rule: "(has(self.backupRef) ? 1 : 0) + (has(self.name) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.newest) && self.newest ? 1 : 0) == 1"
@@ -1390,6 +1459,7 @@ spec:
                             If several clusters have written there, the status asks for a name. Default: false.
                         files:
                           type: array
+                          nullable: true
                           description: >-
                             Paths below the store's prefix: RDB files, also packed with gzip or zstd, folders of them, names with *,
                             or one server's append-only files. Up to 500 items.
@@ -1409,6 +1479,7 @@ spec:
                         serviceAccountName: *moverAccount
                     import:
                       type: object
+                      anyOf: [{enum: ['an object, such as {address: HOST:6379}']}, {not: {minProperties: 1, maxProperties: 0}}]
                       description: Fills the cluster from a running Redis or Valkey, standalone or sharded.
                       required: [address]
                       # The rules are not on address itself and don't quote it, because a connection string may hold a password.
@@ -1449,16 +1520,19 @@ spec:
                           maxLength: 253
                         caSecretRef:
                           type: object
+                          anyOf: [{enum: ['an object, such as {name: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                           description: A Secret with the key ca.crt, for a source whose certificate comes from a private CA.
                           required: [name]
                           properties: *secretName
                         certificateSecretRef:
                           type: object
+                          anyOf: [{enum: ['an object, such as {name: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                           description: A Secret with the keys tls.crt and tls.key, for a source that asks clients for a certificate.
                           required: [name]
                           properties: *secretName
                         credentialsSecretRef:
                           type: object
+                          anyOf: [{enum: ['an object, such as {name: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                           description: A Secret with the password, and optionally the key username, for the login at the source.
                           required: [name]
                           properties:
@@ -1496,6 +1570,8 @@ spec:
                           maximum: 86400
                 failover:
                   type: object
+                  nullable: true
+                  anyOf: [{enum: ['an object, such as {onNodeLoss: Fast}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: How soon a silent or blocked primary is given up. A change takes effect at once, and replaces no pod.
                   properties:
                     onNodeLoss:
@@ -1527,10 +1603,13 @@ spec:
                       maximum: 86400
                 mover:
                   type: object
+                  nullable: true
+                  anyOf: [{enum: ['an object, such as {resources: {memory: 1Gi}}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: The pod that runs a backup, a restore or an import. A change applies to the next such pod.
                   properties:
                     podAnnotations:
                       type: object
+                      nullable: true
                       description: >-
                         Further annotations for the mover alone. They replace none of spec.podAnnotations or spec.commonAnnotations.
                         Up to 16 entries. Example: {gke-gcsfuse/volumes: "true"}
@@ -1551,6 +1630,8 @@ spec:
                           message: podAnnotations may only have names that Kubernetes allows, such as team or example.com/team
                     resources:
                       type: object
+                      nullable: true
+                      anyOf: [{enum: ['an object, such as {memory: 1Gi}']}, {not: {minProperties: 1, maxProperties: 0}}]
                       description: >-
                         What the mover gets, both as request and as limit. For what is not set, the operator finds an amount that
                         the namespace accepts.

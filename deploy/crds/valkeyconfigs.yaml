@@ -45,6 +45,7 @@ spec:
             metadata: {type: object}
             spec:
               type: object
+              default: {}
               properties:
                 baseRef:
                   type: string
@@ -67,6 +68,7 @@ spec:
                   enum: [Required, None]
                 namespaceSelector:
                   type: object
+                  anyOf: [{enum: ['an object, such as {matchLabels: {team: shop}}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: >-
                     Only clusters in namespaces with these labels may use this ValkeyConfig, or one that inherits from it. If it is
                     not set or empty, all may.
@@ -74,6 +76,7 @@ spec:
                   properties:
                     matchLabels:
                       type: object
+                      nullable: true
                       description: >-
                         Labels that the namespace must all have. Up to 64 entries. Example: {team: shop}
                       maxProperties: 64
@@ -82,10 +85,12 @@ spec:
                         maxLength: 63
                     matchExpressions:
                       type: array
+                      nullable: true
                       description: Requirements that the namespace must all meet. Up to 64 items.
                       maxItems: 64
                       items:
                         type: object
+                        anyOf: [{enum: ['an object, such as {key: team, operator: Exists}']}, {not: {minProperties: 1, maxProperties: 0}}]
                         required: [key, operator]
                         x-kubernetes-validations:
                           - rule: (self.operator in ['In', 'NotIn']) == (has(self.values) && self.values.size() > 0)
@@ -103,6 +108,7 @@ spec:
                             enum: [In, NotIn, Exists, DoesNotExist]
                           values:
                             type: array
+                            nullable: true
                             description: >-
                               Values for In and NotIn. Up to 256 items. Example: [shop, billing]
                             maxItems: 256
@@ -125,6 +131,8 @@ spec:
                   maximum: 499
                 rollout:
                   type: object
+                  anyOf: [{enum: ['an object, such as {maxClusters: 2}']}, {not: {minProperties: 1, maxProperties: 0}}]
+                  nullable: true
                   description: >-
                     How fast a change that may replace pods reaches the clusters that use this ValkeyConfig. It also counts for changes of
                     a base or of the ValkeyImage. Each field is inherited from the base.
@@ -148,6 +156,8 @@ spec:
                       maximum: 999999
                 resources:
                   type: object
+                  nullable: true
+                  anyOf: [{enum: ['an object, such as {memory: 1Gi}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: CPU and memory of each pod, both as request and as limit. What is set neither here nor in a base has no limit.
                   properties:
                     cpu:
@@ -173,6 +183,8 @@ spec:
                       enum: [SameAsRequest, None]
                 overrides:
                   type: object
+                  x-kubernetes-map-type: atomic
+                  anyOf: [{enum: ['an object, such as {maxMemory: 8Gi}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: >-
                     What a cluster may set in its own spec.resources and spec.valkey. If it is set, it replaces the whole field of the
                     base. If it is set neither here nor in a base, a cluster may set nothing.
@@ -193,6 +205,7 @@ spec:
                           message: maxMemory must be a quantity such as 8Gi
                     directives:
                       type: array
+                      nullable: true
                       description: >-
                         The directives that a cluster may set. The name * allows all, also those that load code into the server. Up to 256
                         items. Example: [maxmemory-policy, notify-keyspace-events]
@@ -203,6 +216,7 @@ spec:
                         pattern: '^([A-Za-z0-9._-]+|[*])$'
                 exporter:
                   type: object
+                  anyOf: [{enum: ['an object, such as {image: IMAGE}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: Runs a redis_exporter in each pod, on the port 9121 named metrics. A change replaces the pods.
                   required: [image]
                   x-kubernetes-validations:
@@ -219,6 +233,7 @@ spec:
                       pattern: '^[!-~]{1,128}$'
                     passwordSecretRef:
                       type: object
+                      anyOf: [{enum: ['an object, such as {name: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                       description: The password of that user. Running exporters follow its changes.
                       required: [name]
                       properties:
@@ -232,6 +247,8 @@ spec:
                           pattern: '^[A-Za-z0-9._-]{1,253}$'
                     resources:
                       type: object
+                      nullable: true
+                      anyOf: [{enum: ['an object, such as {memory: 1Gi}']}, {not: {minProperties: 1, maxProperties: 0}}]
                       description: What the exporter gets, both as request and as limit.
                       properties:
                         cpu:
@@ -242,6 +259,7 @@ spec:
                           x-kubernetes-int-or-string: true
                 sidecars:
                   type: array
+                  nullable: true
                   description: >-
                     Further containers in each server's pod, such as a log shipper or a proxy. If it is set, it replaces the whole list of
                     the base. A change replaces the pods. Up to 3 items.
@@ -250,6 +268,7 @@ spec:
                   x-kubernetes-list-map-keys: [name]
                   items:
                     type: object
+                    anyOf: [{enum: ['an object, such as {name: NAME, image: IMAGE}']}, {not: {minProperties: 1, maxProperties: 0}}]
                     required: [name, image]
                     properties:
                       name:
@@ -268,18 +287,21 @@ spec:
                         pattern: '^[A-Za-z0-9._:/@-]{1,512}$'
                       command:
                         type: array
+                        nullable: true
                         description: >-
                           Replaces the entry point of the image. Up to 64 items. Example: [/bin/proxy]
                         maxItems: 64
                         items: {type: string}
                       args:
                         type: array
+                        nullable: true
                         description: >-
                           Replaces the arguments of the image. $(NAME) stands for an environment variable. Up to 64 items. Example: [--verbose]
                         maxItems: 64
                         items: {type: string}
                       env:
                         type: array
+                        nullable: true
                         description: >-
                           Environment variables beside POD_NAME, POD_NAMESPACE and POD_IP. The status of each cluster shows them, so put
                           passwords into a mounted Secret. Up to 64 items.
@@ -288,6 +310,7 @@ spec:
                         x-kubernetes-list-map-keys: [name]
                         items:
                           type: object
+                          anyOf: [{enum: ['an object, such as {name: NAME, value: VALUE}']}, {not: {minProperties: 1, maxProperties: 0}}]
                           required: [name]
                           properties:
                             name:
@@ -299,12 +322,14 @@ spec:
                               description: Its value, such as info.
                       ports:
                         type: array
+                        nullable: true
                         description: The TCP ports on which the sidecar listens. No two in a pod may have the same name or number. Up to 8 items.
                         maxItems: 8
                         x-kubernetes-list-type: map
                         x-kubernetes-list-map-keys: [name]
                         items:
                           type: object
+                          anyOf: [{enum: ['an object, such as {name: NAME, containerPort: 8080}']}, {not: {minProperties: 1, maxProperties: 0}}]
                           required: [name, containerPort]
                           properties:
                             name:
@@ -330,6 +355,8 @@ spec:
                                   message: the ports 6379, 16379 and 9121 are reserved for the operator
                       resources:
                         type: object
+                        nullable: true
+                        anyOf: [{enum: ['an object, such as {memory: 1Gi}']}, {not: {minProperties: 1, maxProperties: 0}}]
                         description: What the sidecar gets, both as request and as limit.
                         properties:
                           cpu:
@@ -340,12 +367,14 @@ spec:
                             x-kubernetes-int-or-string: true
                       mounts:
                         type: array
+                        nullable: true
                         description: Folders for configuration and scratch files. The rest of the file system is read-only. Up to 8 items.
                         maxItems: 8
                         x-kubernetes-list-type: map
                         x-kubernetes-list-map-keys: [path]
                         items:
                           type: object
+                          anyOf: [{enum: ['an object, such as {path: PATH, secret: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                           required: [path]
                           x-kubernetes-validations:
                             - rule: '[has(self.configMap), has(self.secret), has(self.scratch)].exists_one(given, given)'
@@ -377,6 +406,7 @@ spec:
                               pattern: '^[1-9][0-9]{0,5}[MG]i$'
                 valkey:
                   type: object
+                  nullable: true
                   description: >-
                     Server directives as in valkey.conf, each as a name and its value. If maxmemory is not set, it is 70 % of the
                     pod's memory. Up to 256 entries. Example: {maxmemory-policy: allkeys-lru}
@@ -387,14 +417,19 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                 acl:
                   type: array
+                  nullable: true
                   description: >-
                     Users of every cluster with this ValkeyConfig, in addition to the cluster's own users. If it is set, it replaces
                     the whole list of the base. Up to 256 items.
                   maxItems: 256
-                  x-kubernetes-list-type: map
-                  x-kubernetes-list-map-keys: [username]
+                  # Server-side apply would drop a list of the type map when it becomes empty, and the base's users would come back.
+                  x-kubernetes-list-type: atomic
+                  x-kubernetes-validations:
+                    - rule: self.all(user, self.exists_one(other, other.username == user.username))
+                      message: a username may appear only once in acl
                   items:
                     type: object
+                    anyOf: [{enum: ['an object, such as {username: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                     required: [username]
                     x-kubernetes-validations:
                       - rule: >-
@@ -420,6 +455,7 @@ spec:
                             message: a username may contain only visible ASCII characters and no spaces
                       passwordHashes:
                         type: array
+                        nullable: true
                         description: >-
                           SHA-256 of each valid password, as 64 hex digits. Removing one closes all connections of the user. Up to
                           16 items. Example: the output of printf %s PASSWORD | sha256sum
@@ -434,12 +470,14 @@ spec:
                             message: each hash must be the SHA-256 of a password as 64 hex digits, such as the output of printf '%s' PASSWORD | sha256sum
                       passwordSecretRefs:
                         type: array
+                        nullable: true
                         description: >-
                           Keys of Secrets in the cluster's namespace, each with a valid password. The operator follows their
                           changes. Up to 8 items.
                         maxItems: 8
                         items:
                           type: object
+                          anyOf: [{enum: ['an object, such as {name: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                           required: [name]
                           properties:
                             name:
@@ -480,11 +518,13 @@ spec:
                           Default: true.
                       permissions:
                         type: array
+                        nullable: true
                         description: >-
                           What the user may do. Each permission is independent of the others. Up to 32 items.
                         maxItems: 32
                         items:
                           type: object
+                          anyOf: [{enum: ['an object, such as {roleRef: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
                           required: [roleRef]
                           properties:
                             roleRef:
@@ -495,12 +535,14 @@ spec:
                               maxLength: 253
                             keys:
                               type: array
+                              nullable: true
                               description: >-
                                 The keys that these commands may use. If the list is empty, only commands without keys work. Up to
                                 64 items.
                               maxItems: 64
                               items:
                                 type: object
+                                anyOf: [{enum: ['an object, such as {pattern: cache:*}']}, {not: {minProperties: 1, maxProperties: 0}}]
                                 required: [pattern]
                                 properties:
                                   pattern:
@@ -517,6 +559,7 @@ spec:
                                     enum: [read, write, readwrite]
                             channels:
                               type: array
+                              nullable: true
                               description: >-
                                 Patterns for the names of the Pub/Sub channels that the user may use. Up to 64 items. Example:
                                 [news.*]

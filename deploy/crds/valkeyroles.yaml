@@ -31,14 +31,17 @@ spec:
             metadata: {type: object}
             spec:
               type: object
+              default: {}
               properties:
                 categories:
                   type: array
+                  nullable: true
                   description: >-
                     ACL categories, applied in this order and before the commands. Up to 64 items.
                   maxItems: 64
                   items:
                     type: object
+                    anyOf: [{enum: ['an object, such as {name: read, access: allow}']}, {not: {minProperties: 1, maxProperties: 0}}]
                     required: [name, access]
                     properties:
                       name:
@@ -58,11 +61,13 @@ spec:
                         enum: [allow, deny]
                 commands:
                   type: array
+                  nullable: true
                   description: >-
                     Commands, applied in this order and after the categories. Up to 512 items.
                   maxItems: 512
                   items:
                     type: object
+                    anyOf: [{enum: ['an object, such as {name: get, access: allow}']}, {not: {minProperties: 1, maxProperties: 0}}]
                     required: [name, access]
                     x-kubernetes-validations:
                       - rule: '!has(self.subcommand) || !self.name.contains(''|'')'

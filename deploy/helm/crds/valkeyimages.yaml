@@ -94,6 +94,7 @@ spec:
                       message: version must be major.minor or major.minor.patch, such as 9.1.2
                 modules:
                   type: array
+                  nullable: true
                   description: >-
                     Modules in the image that each server loads, in this order. A change replaces the pods. Up to 16 items.
                   maxItems: 16
@@ -101,6 +102,7 @@ spec:
                   x-kubernetes-list-map-keys: [name]
                   items:
                     type: object
+                    anyOf: [{enum: ['an object, such as {name: NAME, path: PATH}']}, {not: {minProperties: 1, maxProperties: 0}}]
                     required: [name, path]
                     properties:
                       name:
@@ -127,6 +129,7 @@ spec:
                             message: path must be an absolute path, such as /usr/lib/valkey/libjson.so
                       args:
                         type: array
+                        nullable: true
                         description: >-
                           What the module gets when it is loaded. Each item is one argument, also if it has spaces. Path and arguments
                           together may have 1,024 characters. Up to 64 items. Example: [--use-coordinator]

@@ -1,4 +1,4 @@
-# Refuses at kubectl apply the values of spec.valkey and spec.resources that the schemas can't. Without it, they make clusters Invalid.
+# Refuses at kubectl apply what the schemas can't. Without it, wrong values of spec.valkey and spec.resources make clusters Invalid.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -11,8 +11,13 @@ spec:
   matchConditions:
     - {name: spec-changes, expression: oldObject == null || object.spec != oldObject.spec}
   variables:
-    - {name: valkey, expression: "dyn(object.spec).?valkey.orValue({})"}
-    - {name: cpu, expression: "dyn(object.spec).?resources.?cpu.orValue(1)"}
+    - {name: valkey, expression: "dyn(object.spec).?valkey.orValue(null) == null ? {} : dyn(object.spec).valkey"}
+    - {name: cpu, expression: "dyn(object.spec).?resources.orValue(null) == null ? 1 : dyn(object.spec).resources.?cpu.orValue(1)"}
+    # kubectl apply drops a field without a value from a new object. Only its annotation still has the field.
+    - name: blank
+      expression: >-
+        oldObject != null || object.kind != 'ValkeyCluster' ? [] : ['mode', 'tls', 'bootstrap'].filter(name,
+        object.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('').contains('"' + name + '":null'))
     - name: misnamed
       expression: variables.valkey.filter(name, !name.matches('^[A-Za-z0-9._-]{1,128}$'))
     - name: owned
@@ -24,6 +29,11 @@ spec:
         .exists(value, value == null || type(value) == map || type(value) == list || string(value).size() > 1024
         || string(value).trim().matches('[\\x00-\\x1f\\x7f-\\x9f]')))
   validations:
+    - expression: variables.blank == []
+      messageExpression: >-
+        "spec." + variables.blank[0] + " has no value, and cannot be set after the cluster was created; remove the line, or write "
+        + {"mode": "mode: Standalone or mode: Cluster", "tls": "tls: {secretRef: NAME}",
+        "bootstrap": "bootstrap: {restore: {backupRef: NAME}}"}[variables.blank[0]]
     - expression: variables.misnamed == []
       messageExpression: >-
         "spec.valkey has a directive '" + variables.misnamed.join("', '").replace("\n", "?")

@@ -4,6 +4,9 @@ accepted:
   - spec: {acl: []}
   - spec: {acl: [{username: app, passwordHashes: [9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08], permissions: [{roleRef: reader, keys: [{pattern: "cache:*"}]}]}]}
 refused:
+  - spec: {acl: [{username: app}, {username: app}]}
+    field: spec.acl
+    because: a username may appear only once in acl
   - spec: {acl: [{username: _operator}]}
     field: spec.acl[0].username
     because: username is '_operator', but this name is reserved for the operator

@@ -36,7 +36,8 @@ final class CommandRewriter {
         return switch (command.name()) {
             case "SET" -> command.size() > 4 ? withoutComparison(command) : command;
             case "XADD", "XTRIM" -> withPlainTrimming(command);
-            case "XDELEX" -> asXdel(command);
+            case "DELEX" -> Command.of("DEL", command.word(1));
+            case "XDELEX" -> asXdel(command, 2);
             case "HGETDEL" -> withArguments("HDEL", command, 4);
             case "HSETEX" -> target.has("HSETEX") ? withFieldsLast(command, 2) : asHset(withFieldsLast(command, 2));
             case "HPEXPIREAT" -> withFieldsLast(command, 1);
@@ -83,9 +84,10 @@ final class CommandRewriter {
         };
     }
 
-    private static Command asXdel(Command command) {
+    /** Returns the {@code XDEL} of all ids of an {@code XDELEX} or {@code XACKDEL}. */
+    static Command asXdel(Command command, int firstOption) {
         List<Object> words = new ArrayList<>(List.of("XDEL", command.word(1)));
-        for (int i = 2; i < command.size(); i++) {
+        for (int i = firstOption; i < command.size(); i++) {
             switch (command.keyword(i)) {
                 case "DELREF", "ACKED" -> throw lacking(command, command.keyword(i));
                 case "IDS" -> i++;

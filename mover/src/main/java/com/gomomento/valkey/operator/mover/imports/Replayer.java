@@ -87,6 +87,7 @@ final class Replayer {
             case "SWAPDB" -> target.sendToAll(0, command.words());
             case "FUNCTION" -> function(command);
             case "RESTORE", "RESTORE-ASKING" -> restore(command);
+            case "XACKDEL" -> acknowledgeAndDelete(command);
             case "CLUSTER", "TRIMSLOTS" -> throw origin.slotsMove();
             case "EVAL", "EVALSHA" ->
                 throw new Refusal(
@@ -132,13 +133,29 @@ final class Replayer {
         blockSlot = slot;
     }
 
-    /** Converts the payload before it is sent, because the target may not accept the source's format. */
-    private void restore(Command command) throws IOException {
+    private int slotOfOnlyKey(Command command) {
         int slot = KeySlot.of(command.word(1));
         if (!origin.slots().contains(slot)) {
             throw origin.slotsMove();
         }
         noteInBlock(slot);
+        return slot;
+    }
+
+    /** Redis deletes only the entries that were pending in the group, but replicates all ids. */
+    private void acknowledgeAndDelete(Command command) throws IOException {
+        int slot = slotOfOnlyKey(command);
+        for (byte[] id : CommandRewriter.asXdel(command, 3).from(2)) {
+            Reply acknowledged = target.call(slot, database, words("XACK", command.word(1), command.word(2), id));
+            if (acknowledged.number() == 1) {
+                target.send(slot, database, words("XDEL", command.word(1), id));
+            }
+        }
+    }
+
+    /** Converts the payload before it is sent, because the target may not accept the source's format. */
+    private void restore(Command command) throws IOException {
+        slotOfOnlyKey(command);
         long ttl = command.number(2);
         boolean absolute = IntStream.range(4, command.size())
                 .anyMatch(i -> command.keyword(i).equals("ABSTTL"));

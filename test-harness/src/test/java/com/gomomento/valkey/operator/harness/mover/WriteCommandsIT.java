@@ -95,6 +95,7 @@ class WriteCommandsIT {
                 Thread.onSpinWait();
             }
             if (running.isDone()) {
+                assertThat(examples.get(i)).doesNotContain("XACKDEL @x g IDS");
                 refusals.add(nameIn(running, examples.get(i)));
                 server.call(
                         "EVAL",

@@ -6,7 +6,7 @@
 . "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 
 begin_step "$@"
-if [ "$ARCHITECTURE" = amd64 ]; then glide=linux-x86_64; else glide=linux-aarch_64; fi
+if [ "$ARCHITECTURE" = amd64 ]; then glide=linux-x86_64 zstd=linux/amd64; else glide=linux-aarch_64 zstd=linux/aarch64; fi
 case ${3:-} in
     "") goals=(package) ;;
     --sbom) goals=(package org.cyclonedx:cyclonedx-maven-plugin:makeBom) ;;
@@ -49,8 +49,12 @@ for jar in "$WORK"/maven/valkey-operator-mover/{valkey-operator-mover-*,lib/*}.j
     fi
     mover_path+=("/$OPERATOR_HOME/$folder/${jar##*/}")
 done
+# zstd-jni would otherwise unpack its native library into /tmp, which hardened Kubernetes nodes mount noexec.
+(cd "$WORK" && "${JAVA_HOME:+$JAVA_HOME/bin/}jar" -xf libraries/$OPERATOR_HOME/mover/zstd-jni-*.jar "$zstd")
+install -m 644 "$WORK/$zstd"/libzstd-jni-*.so "$WORK/libraries/$OPERATOR_HOME/mover/"
 mover_args() {
     echo "-XX:AOTCache=/$OPERATOR_HOME/mover.aot"
+    echo "-Djava.library.path=/$OPERATOR_HOME/mover"
     cat "$@"
     echo "-cp"
     printf '%s\n' "${mover_path[@]}" | LC_ALL=C sort | paste -sd:

@@ -35,7 +35,8 @@ train() {
 # Side by side, because each keeps little more than one core busy. Both end before their folder is removed.
 train operator -Dvalkey.operator.training=true &
 operator=$!
-(train mover && train volume) &
+# Without a folder to unpack it into, the mover must find the native library of zstd in the image.
+(train mover -DZstdTempFolder=absent && train volume) &
 status=0
 wait $! || status=1
 wait $operator || status=1

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.mover;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.github.luben.zstd.util.Native;
 import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -47,6 +48,8 @@ public final class Training {
     public static void main(String[] arguments) throws IOException, URISyntaxException, ClassNotFoundException {
         Main.silenceLibraries();
         useStores(Files.createTempDirectory("training"));
+        // This fails the build of an image that lacks the native library.
+        Native.load();
         loadOwnClasses();
     }
 

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -69,6 +70,23 @@ public record Manifest(
     /** A database that had keys. */
     public record Database(int index, long keys) {}
 
+    /** A file of this name that another program has written. */
+    static final class Foreign extends Refusal {
+        Foreign(String location) {
+            super(location + " was written by another program, so its folder is no backup of this operator;"
+                    + " a restore reads such a folder if spec.bootstrap.restore.files names it");
+        }
+    }
+
+    /** True if a mover has written this file, even if it is damaged or of a later format. */
+    public static boolean isOurs(Store store, String path) {
+        if (store.size(path).orElse(0) > Store.SMALL_FILE) {
+            return false;
+        }
+        String text = new String(store.readSmall(path).orElse(new byte[0]), StandardCharsets.UTF_8);
+        return Stream.of("format", "namespace", "takenAt").allMatch(field -> text.contains('"' + field + '"'));
+    }
+
     /** Returns the path of a backup's manifest in its store. */
     public static String path(String backupName) {
         return backupName + "/" + FILE;
@@ -82,6 +100,9 @@ public record Manifest(
     /** Parses a manifest, which messages call by its location. */
     public static Manifest parse(byte[] json, String location) {
         Fields fields = Fields.parse(json, location);
+        if (!fields.has("takenAt") && !fields.isNumber("format")) {
+            throw new Foreign(location);
+        }
         long format = fields.number("format");
         if (format != FORMAT) {
             throw new Refusal(location + " has format " + format + ", and this release reads format " + FORMAT

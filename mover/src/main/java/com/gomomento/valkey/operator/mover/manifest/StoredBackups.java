@@ -107,6 +107,8 @@ public record StoredBackups(String location, List<Named> readable, SortedMap<Str
                 .gather(Gatherers.mapConcurrent(READ_AT_ONCE, name -> {
                     try {
                         return Manifest.read(store, name).map(manifest -> new Named(name, manifest, Optional.empty()));
+                    } catch (Manifest.Foreign e) {
+                        return Optional.<Named>empty();
                     } catch (Refusal e) {
                         unreadable.put(name, String.valueOf(e.getMessage()));
                         return Optional.<Named>empty();

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -122,11 +123,17 @@ record PlainFiles(List<String> paths, boolean appendOnly, List<String> notes) {
                 .toList();
     }
 
-    private static List<String> inFolder(String folder, List<String> all, Store store) {
-        if (all.contains(Manifest.FILE)) {
+    private static List<String> inFolder(String folder, List<String> found, Store store) {
+        if (found.contains(Manifest.FILE) && Manifest.isOurs(store, path(folder, Manifest.FILE))) {
             throw new Refusal(
                     store.location(folder) + " is a backup; name it in spec.bootstrap.restore.name, and not in files");
         }
+        // Other programs call their files manifests, too. That of append-only files has their name before its ending.
+        List<String> all = found.stream()
+                .filter(name -> !name.endsWith(AOF_MANIFEST)
+                        || name.endsWith(".aof" + AOF_MANIFEST)
+                        || found.stream().anyMatch(isPartOf(name)))
+                .toList();
         boolean listed = all.stream().anyMatch(name -> name.endsWith(AOF_MANIFEST));
         // A manifest stands for its parts, but not for other files beside it.
         List<String> names = new ArrayList<>(all.stream()
@@ -138,6 +145,11 @@ record PlainFiles(List<String> paths, boolean appendOnly, List<String> notes) {
                         name.endsWith(AOF_MANIFEST) && !STRAY.matcher(name).matches())
                 .forEach(name -> names.add(path(AOF_FOLDER, name)));
         return names;
+    }
+
+    private static Predicate<String> isPartOf(String manifest) {
+        String name = manifest.substring(0, manifest.length() - AOF_MANIFEST.length());
+        return Pattern.compile(Pattern.quote(name) + "\\.\\d+\\.(base|incr)\\.").asPredicate();
     }
 
     private static PlainFiles ofNames(String folder, List<String> names, Store store) {

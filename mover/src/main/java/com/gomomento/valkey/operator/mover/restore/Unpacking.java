@@ -28,7 +28,20 @@ final class Unpacking extends InputStream {
     private Unpacking(InputStream packed, String format, RestoreFile file) {
         this.format = format;
         this.file = file;
-        this.in = format.equals("gzip") ? new GzipMembers(packed) : new ZstdFrames(packed);
+        this.in = format.equals("gzip") ? new GzipMembers(packed) : zstd(packed, file);
+    }
+
+    /** The image has the native library as a file. Elsewhere, zstd-jni unpacks it into the temporary folder, which may be mounted noexec. */
+    private static InputStream zstd(InputStream packed, RestoreFile file) {
+        try {
+            return new ZstdFrames(packed);
+        } catch (LinkageError e) {
+            String why = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+            throw new Refusal(
+                    file.location() + " can't be unpacked, because the mover can't load its library for zstd (" + why
+                            + "); unpack it yourself, or use gzip",
+                    e);
+        }
     }
 
     /** Returns the content of a file. {@code stored} must throw no {@link IOException}, because that is taken for damage. */

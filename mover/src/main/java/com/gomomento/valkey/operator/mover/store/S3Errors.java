@@ -1,12 +1,15 @@
 package com.gomomento.valkey.operator.mover.store;
 
+import com.gomomento.valkey.operator.core.backup.Store.Encryption;
 import com.gomomento.valkey.operator.mover.task.StoreSpec;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -14,10 +17,16 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 /** Turns the SDK's exceptions into sentences for users. */
 final class S3Errors {
     private static final int LONGEST_QUOTE = 200;
+    private static final int NOT_IMPLEMENTED = 501;
+
+    /** The name of a bucket or a role may have these words, too, so they count only in the forms that errors have. */
+    private static final Pattern ABOUT_ENCRYPTION = Pattern.compile(
+            "^\\w*(KMS|Encryption)|\\bkms:[A-Z]|\\bKMS\\b|(?i:side.encryption|encryption (method|algorithm))");
+
     private static final Set<Integer> PASSING_CLIENT_ERRORS = Set.of(408, 429);
 
     /** "Not Implemented" and "Insufficient Storage". Any other may pass, also those that gateways invent, such as Cloudflare's 520 to 530. */
-    private static final Set<Integer> LASTING_SERVER_ERRORS = Set.of(501, 507);
+    private static final Set<Integer> LASTING_SERVER_ERRORS = Set.of(NOT_IMPLEMENTED, 507);
 
     /** Credentials that have expired are renewed by the token service, or by whoever writes the Secret. */
     private static final Set<String> PASSING_CODES =
@@ -73,6 +82,16 @@ final class S3Errors {
                 .orElse("the service account");
         // The JDK drops the document of a 401, with which R2 refuses a key.
         String code = e.statusCode() == 401 ? "Unauthorized" : code(e);
+        Optional<Encryption> encryption = spec.place().encryption();
+        if (encryption.isPresent() && isAboutEncryption(e)) {
+            return status(e) + "; s3.encryption asks for " + encryption.get().algorithm()
+                    + encryption.get().kmsKeyId().map(" with the key "::concat).orElse("")
+                    + ", so set that up in the store, or correct or remove s3.encryption";
+        }
+        if (e.statusCode() == NOT_IMPLEMENTED) {
+            return status(e)
+                    + "; it lacks a part of S3 that the mover needs, so check s3.endpoint, or use another store";
+        }
         return switch (code) {
             case "NoSuchBucket" ->
                 "the bucket " + spec.place().bucket() + " does not exist; create it, or correct s3.bucket";
@@ -91,11 +110,22 @@ final class S3Errors {
                 "the store is full; enlarge it, or keep fewer backups";
             case "" ->
                 "the answer is HTTP " + e.statusCode() + " and no error of S3; check s3.endpoint and s3.pathStyle";
-            default ->
-                "the store answers HTTP " + e.statusCode() + " "
-                        + quote(code + ": " + e.awsErrorDetails().errorMessage())
-                        + (e.statusCode() >= 500 ? "; check that it is healthy and has room" : "");
+            default -> status(e) + (e.statusCode() >= 500 ? "; check that it is healthy and has room" : "");
         };
+    }
+
+    /** Stores have many codes for that. Those that lack encryption often only say that some header is not implemented. */
+    private static boolean isAboutEncryption(AwsServiceException e) {
+        return e.statusCode() == NOT_IMPLEMENTED
+                || ABOUT_ENCRYPTION.matcher(details(e)).find();
+    }
+
+    private static String status(AwsServiceException e) {
+        return "the store answers HTTP " + e.statusCode() + (code(e).isEmpty() ? "" : " " + quote(details(e)));
+    }
+
+    private static String details(AwsServiceException e) {
+        return code(e).isEmpty() ? "" : code(e) + ": " + e.awsErrorDetails().errorMessage();
     }
 
     private static String unanswered(StoreSpec.S3 spec, Exception e) {

@@ -15,6 +15,9 @@ import java.util.OptionalLong;
  * {@link Failure} or a {@link Refusal} whose message is ready for users. Several threads may use one store.
  */
 public interface Store extends AutoCloseable {
+    /** The most bytes that {@link #readSmall} reads. */
+    int SMALL_FILE = 16 << 20;
+
     /** Opens the store, without contacting it. No call waits much longer than a minute for a store that stalls. */
     static Store open(StoreSpec spec) {
         return new WatchedStore(

@@ -13,7 +13,6 @@ final class StoreLimits {
     static final Duration STALL = Duration.ofSeconds(Long.getLong("valkey.mover.stallSeconds", 60));
 
     static final int MIB = 1 << 20;
-    private static final int SMALL_FILE = 16 * MIB;
 
     private StoreLimits() {}
 
@@ -37,8 +36,8 @@ final class StoreLimits {
     }
 
     static byte[] readSmall(InputStream in, String location) throws IOException {
-        byte[] content = in.readNBytes(SMALL_FILE + 1);
-        if (content.length > SMALL_FILE) {
+        byte[] content = in.readNBytes(Store.SMALL_FILE + 1);
+        if (content.length > Store.SMALL_FILE) {
             throw new Refusal(location + " is damaged: it has more than 16 MiB");
         }
         return content;

@@ -45,6 +45,11 @@ public final class Fields {
         return node.hasNonNull(name);
     }
 
+    /** Tells whether the field is there, and is a number. */
+    public boolean isNumber(String name) {
+        return node.path(name).isNumber();
+    }
+
     /** Returns a text, unless it is absent or empty. */
     public Optional<String> optionalText(String name) {
         return field(name, JsonNode::isString).map(JsonNode::asString).filter(text -> !text.isEmpty());

@@ -79,6 +79,19 @@ class StoredBackupsTest {
         assertThatThrownBy(this::newest).hasMessageContaining("the newest backup is not known");
     }
 
+    @Test
+    void theFolderOfAnotherToolIsNoBackup() throws IOException {
+        write("a", "orders", 1);
+        Files.writeString(
+                Files.createDirectory(folder.resolve("export")).resolve(Manifest.FILE), "{\"format\": \"rdb\"}");
+
+        assertThat(newest()).isEqualTo("a");
+        try (Store store = Store.open(spec)) {
+            assertThatThrownBy(() -> StoredBackups.find(new Task.BackupName("export", Optional.empty()), store))
+                    .hasMessageContainingAll("was written by another program", "spec.bootstrap.restore.files");
+        }
+    }
+
     private String newest() {
         try (Store store = Store.open(spec)) {
             return StoredBackups.find(new Task.BackupName(Bootstrap.FromStore.NEWEST, Optional.empty()), store)

@@ -135,6 +135,27 @@ class CompanyStoresIT {
         assertEnded(Restores.run(Restores.ofBackup(cluster, scratch, "nightly").set("store", store)), "Completed");
     }
 
+    /** MinIO answers with 501 if it has no key service, and with 400 or 404 if that lacks the key. */
+    @Test
+    void aStoreThatCannotEncryptSaysSo() throws Exception {
+        try (Minio keyless = new Minio(scratch, Optional.empty(), false)) {
+            ObjectNode store = bucket(keyless, "keyless").store();
+            store.withObjectProperty("s3").put("encryption", "AES256");
+
+            JsonNode report = Mover.run(scratch, cluster.backupTask(store, "nightly", ID));
+
+            assertEnded(report, "Failed", "HTTP 501", "s3.encryption asks for AES256");
+            assertThat(report.path("message").asString()).doesNotContain("room");
+        }
+        ObjectNode store = bucket(secure, "wrong-key").store();
+        store.withObjectProperty("s3").put("encryption", "aws:kms").put("kmsKeyId", "absent");
+
+        assertEnded(
+                Mover.run(scratch, cluster.backupTask(store, "nightly", ID)),
+                "Failed",
+                "s3.encryption asks for aws:kms with the key absent");
+    }
+
     @Test
     void anUploadOutlastsAnOverloadedStoreAndALostAnswer() throws Exception {
         StoredBackup stored = bucket(plain, "overloaded");

@@ -106,6 +106,31 @@ class FileFormsIT {
                 "is a backup");
     }
 
+    /** Other backup tools describe their dumps in files with the names that a backup and append-only files have, too. */
+    @Test
+    void theManifestsOfOtherToolsAreIgnored() throws IOException {
+        MoverCluster target = ground.standalone();
+        Files.createDirectory(folder.resolve("export"));
+        Files.copy(Restores.SAMPLES.resolve(SAMPLE + ".rdb"), folder.resolve("export/dump.rdb"));
+        ground.write("export/dump.manifest", "dump.rdb 1234\n");
+        for (String manifest :
+                List.of("{\"format\": 1, \"shards\": [\"dump.rdb\"]}", "[]", "", "no JSON", " ".repeat(20 << 20))) {
+            ground.write("export/manifest.json", manifest);
+
+            assertEnds(ofFiles(target, folder, "export"), "Completed", "stands for dump.rdb");
+        }
+        assertThat(Restores.describe(target.primaries())).isEqualTo(Restores.described(SAMPLE));
+    }
+
+    @Test
+    void aLibraryThatCannotBeLoadedIsNamed() {
+        ObjectNode task = ofFiles(ground.standalone(), Restores.SAMPLES, SAMPLE + ".rdb.zst");
+
+        JsonNode report = Mover.run(folder, task, "-DZstdTempFolder=" + folder.resolve("absent"));
+
+        Mover.assertEnded(report, "Refused", "can't load its library for zstd", "use gzip");
+    }
+
     @Test
     void aFolderOfS3StandsForItsFilesAlsoAtTheTopOfTheBucket() throws IOException {
         MoverCluster target = ground.standalone();

@@ -41,6 +41,11 @@ final class Minio implements AutoCloseable {
 
     /** Starts it. With {@code tls}, it speaks only HTTPS. */
     Minio(Path scratch, Optional<TlsFiles> tls) throws IOException, GeneralSecurityException {
+        this(scratch, tls, true);
+    }
+
+    /** Without {@code encrypts}, it has no key service. */
+    Minio(Path scratch, Optional<TlsFiles> tls, boolean encrypts) throws IOException, GeneralSecurityException {
         folder = Files.createTempDirectory(scratch, "minio-");
         endpoint = URI.create((tls.isPresent() ? "https" : "http") + "://127.0.0.1:" + port);
         Files.writeString(folder.resolve("AWS_ACCESS_KEY_ID"), ACCESS_KEY);
@@ -75,6 +80,9 @@ final class Minio implements AutoCloseable {
                         "off",
                         "MINIO_BROWSER",
                         "off"));
+        if (!encrypts) {
+            builder.environment().remove("MINIO_KMS_SECRET_KEY");
+        }
         client = S3Client.builder()
                 .httpClientBuilder(http)
                 .endpointOverride(endpoint)

@@ -19,6 +19,7 @@ data:
     save ""
     rename-command FLUSHDB ""
     rename-command FLUSHALL ""
+    {{- .Values.commonConfiguration | nindent 4 }}
 ---
 apiVersion: v1
 kind: Service

@@ -89,6 +89,13 @@ public record Account(String name, List<String> logins, List<String> permissions
         return "user " + name + " " + String.join(" ", rules());
     }
 
+    /** Returns each of its permissions without the rules for keys and channels. */
+    public List<String> commands() {
+        return permissions.stream()
+                .map(rules -> String.join(" ", Permission.commands(rules)))
+                .toList();
+    }
+
     /** True for the operator's own users. */
     public boolean internal() {
         return InternalUsers.ALL.contains(name);

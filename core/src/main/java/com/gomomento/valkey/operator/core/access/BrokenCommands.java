@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.access;
 
 import com.gomomento.valkey.operator.core.model.ClusterMode;
+import com.gomomento.valkey.operator.core.model.InternalUsers;
 import java.util.List;
 
 /**
@@ -16,7 +17,8 @@ public final class BrokenCommands {
 
     /** Returns a user as a server must have it. A permission that names the command stays as its author wrote it. */
     public static Account deny(Account user, String version, ClusterMode mode) {
-        if (user.internal() || mode == ClusterMode.STANDALONE || !version.startsWith("9.1.")) {
+        boolean ofClients = !user.internal() || user.name().equals(InternalUsers.CLIENT_RIGHTS);
+        if (!ofClients || mode == ClusterMode.STANDALONE || !version.startsWith("9.1.")) {
             return user;
         }
         return new Account(

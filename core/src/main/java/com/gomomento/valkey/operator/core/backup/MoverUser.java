@@ -13,8 +13,8 @@ public enum MoverUser {
     /** Replaces all keys of a cluster with those of files. Append-only files are replayed like an import. See also {@link #REFILL_RIGHTS}. */
     RESTORE("restore", MoverUser.REPLAY),
 
-    /** Repeats the writes of another server. */
-    IMPORT("import", MoverUser.REPLAY);
+    /** Repeats the writes of another server, and asks which of that server's commands the cluster's clients may run. */
+    IMPORT("import", MoverUser.REPLAY + " +acl|dryrun");
 
     /**
      * The rights of {@link #RESTORE} on a server that may hold live keys of other slots. It can't flush, and can read only the keys in which it

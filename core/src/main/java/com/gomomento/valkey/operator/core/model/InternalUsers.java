@@ -25,12 +25,16 @@ public final class InternalUsers {
     /** The exporter logs in as this user, unless its ValkeyConfig names another. */
     public static final String EXPORTER = OPERATOR + "-exporter";
 
+    /** During an import, this user has the commands of the cluster's clients. Nobody can log in as it. The mover asks a server what it may run. */
+    public static final String CLIENT_RIGHTS = OPERATOR + "-client-rights";
+
     /** The names of all of them, and of the mover's users. */
     public static final Set<String> ALL = Set.of(
             OPERATOR,
             REPLICATION,
             IDENTITY,
             EXPORTER,
+            CLIENT_RIGHTS,
             OPERATOR + "-backup",
             OPERATOR + "-restore",
             OPERATOR + "-import");

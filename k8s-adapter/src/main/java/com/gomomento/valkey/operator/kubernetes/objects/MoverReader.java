@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 public final class MoverReader {
     private static final int LONGEST_MESSAGE = 700;
 
+    /** An import puts all its warnings into one message. */
+    private static final int LONGEST_REPORT = 2000;
+
     private MoverReader() {}
 
     /** A pod with the label of movers. It moves data or reads a volume, or neither if the operator can't have made it. */
@@ -65,7 +68,7 @@ public final class MoverReader {
             return stage.flatMap(MoverReport.Stage::reported)
                     .map(known -> new MoverReport(
                             known,
-                            clipped(line.text("message").orElse("")),
+                            clipped(line.text("message").orElse(""), LONGEST_REPORT),
                             new MoverReport.Progress(
                                     line.number("keys").orElse(0L),
                                     line.number("bytes").orElse(0L),
@@ -137,7 +140,11 @@ public final class MoverReader {
     }
 
     static String clipped(String message) {
+        return clipped(message, LONGEST_MESSAGE);
+    }
+
+    private static String clipped(String message, int longest) {
         String line = message.replaceAll("\\s+", " ");
-        return line.length() <= LONGEST_MESSAGE ? line : line.substring(0, LONGEST_MESSAGE) + "...";
+        return line.length() <= longest ? line : line.substring(0, longest) + "...";
     }
 }

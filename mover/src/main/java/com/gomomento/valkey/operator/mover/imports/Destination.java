@@ -171,6 +171,17 @@ final class Destination implements AutoCloseable {
         return server.read(() -> CommandTable.of(server.call("COMMAND")));
     }
 
+    synchronized Settings settings() {
+        Server server = primaries.getFirst();
+        return server.read(() -> Settings.of(server.call("CONFIG", "GET", "*")));
+    }
+
+    /** Asks one primary, and returns an error as a reply. */
+    synchronized Reply ask(String... words) {
+        Server server = primaries.getFirst();
+        return server.read(() -> server.connection().ask(words));
+    }
+
     /** Removes what an earlier try has left. */
     synchronized void empty() {
         leaveImportMode();

@@ -63,6 +63,7 @@ final class FollowMethod {
                 workers.start("follow " + follower.shard(), () -> follower.run(context.destination(), table));
             }
             watchUntil(() -> followers.stream().allMatch(ShardFollower::hasCopied));
+            context.comparison().runIfDue(false);
             checkAndReport();
             context.progress().phase(Stage.FOLLOWING);
             watchUntil(this::cutsOver);
@@ -132,6 +133,7 @@ final class FollowMethod {
     private boolean cutsOver() {
         if (!context.isCutOverAsked()) {
             obstacle = "";
+            context.comparison().runIfDue(false);
             return false;
         }
         if (!nextTry.hasPassed() || !rehearses()) {

@@ -11,7 +11,12 @@ import java.util.List;
 
 /** The source, the destination and the progress of an import, which both methods use. */
 record ImportContext(
-        Source source, List<SourceShard> shards, Destination destination, Progress progress, Warnings warnings) {
+        Source source,
+        List<SourceShard> shards,
+        Destination destination,
+        Progress progress,
+        Warnings warnings,
+        Comparison comparison) {
     /** How often the import looks whether the user has asked for the cut-over. */
     static final Duration TICK = Duration.ofMillis(20);
 

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.imports;
 
+import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Source;
 import com.gomomento.valkey.operator.mover.task.Task;
@@ -19,12 +20,22 @@ public record ImportTask(Task task, Progress progress) {
         List<SourceShard> shards = SourceShard.discover(new SourceAccess(source));
         try (Destination destination = Destination.open(task.cluster())) {
             progress.onStop(destination::close);
-            ImportContext context = new ImportContext(source, shards, destination, progress, new Warnings());
+            Warnings warnings = new Warnings();
+            ImportContext context = new ImportContext(
+                    source, shards, destination, progress, warnings, new Comparison(shards, destination, warnings));
             List<Info> infos = context.readInfos();
             destination.refuseItself(infos);
-            destination.admit(infos, context.warnings());
+            destination.admit(infos, warnings);
             if (source.mustScan()) {
                 new ScanMethod(context).run("the import has scanned the source");
+                return;
+            }
+            if (infos.stream().anyMatch(SourceInfo::isSubstitute)) {
+                if (source.spec().method().isPresent()) {
+                    throw new Failure("the source forbids INFO, so the import can't follow it;"
+                            + " give its user +info, or set spec.bootstrap.import.method to Scan");
+                }
+                new ScanMethod(context).run("the source forbids INFO, so the import has scanned it");
                 return;
             }
             try {

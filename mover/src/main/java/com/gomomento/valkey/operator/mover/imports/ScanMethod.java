@@ -32,11 +32,16 @@ final class ScanMethod {
     void run(String why) {
         context.progress().phase(Stage.COPYING);
         WriteCounters before = pass(context.destination()::check);
-        warnings.report(
-                context.progress(),
-                why + ", and does not follow later writes; stop all writes to the source before the cut-over");
+        Runnable checkAndReport = () -> {
+            context.destination().check();
+            context.comparison().runIfDue(true);
+            warnings.report(
+                    context.progress(),
+                    why + ", and does not follow later writes; stop all writes to the source before the cut-over");
+        };
+        checkAndReport.run();
         context.progress().phase(Stage.FOLLOWING);
-        waitUntil(context::isCutOverAsked, context.destination()::check);
+        waitUntil(context::isCutOverAsked, checkAndReport);
         cutOver(before);
     }
 

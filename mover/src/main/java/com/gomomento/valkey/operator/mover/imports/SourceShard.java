@@ -40,7 +40,7 @@ final class SourceShard implements Origin, AutoCloseable {
     /** Returns the server at the spec's address, or all primaries with slots if it belongs to a cluster. */
     static List<SourceShard> discover(SourceAccess access) {
         try (Connection seed = FirstContact.open(access.seed(), TIMEOUT)) {
-            Info info = Info.read(seed);
+            Info info = SourceInfo.read(seed::ask);
             if (info.is("redis_mode", "sentinel") || info.is("server_mode", "sentinel")) {
                 throw new Refusal("the source " + access.seed()
                         + " is a Sentinel; set spec.bootstrap.import.address to the primary that it watches");
@@ -102,7 +102,7 @@ final class SourceShard implements Origin, AutoCloseable {
 
     /** Returns its INFO, and fails unless it is still a primary with the same slots, of which none is moving. */
     Info readInfo() throws IOException {
-        Info info = Info.parse(ask("INFO").text());
+        Info info = SourceInfo.read(this::ask);
         if (info.is("role", "slave")) {
             throw new Failure(
                     "the source " + this + " is a replica, and the cut-over can pause writes only on a primary;"

@@ -19,6 +19,7 @@ final class Warnings {
 
     private final Map<String, Long> crossSlots = new TreeMap<>();
     private final Set<String> others = new TreeSet<>();
+    private List<String> differences = List.of();
     private Deadline sentinelGone = Deadline.in(Duration.ZERO);
 
     /** Counts a command that a cluster would refuse, because its keys are in several slots. */
@@ -34,6 +35,11 @@ final class Warnings {
         others.add(warning);
     }
 
+    /** Replaces the sentences about what applications would miss after the cut-over. */
+    synchronized void differences(List<String> sentences) {
+        differences = List.copyOf(sentences);
+    }
+
     /** Reports all warnings. They follow {@code state}, a sentence that may be empty. */
     synchronized void report(Progress progress, String state) {
         List<String> parts = new ArrayList<>(state.isEmpty() ? List.of() : List.of(state));
@@ -46,6 +52,7 @@ final class Warnings {
                     + " stop the Sentinels before the cut-over");
         }
         parts.addAll(others);
+        parts.addAll(differences);
         progress.crossSlotCommands(
                 crossSlots.values().stream().mapToLong(Long::longValue).sum());
         progress.message(String.join("; ", parts));

@@ -3,8 +3,10 @@ package com.gomomento.valkey.operator.harness.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.harness.docs.Migration.Chart;
+import com.gomomento.valkey.operator.harness.scenario.Door;
 import com.gomomento.valkey.operator.harness.scenario.LeavesOperatorAlone;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
+import com.gomomento.valkey.operator.harness.scenario.RespConnection;
 import com.gomomento.valkey.operator.harness.scenario.Scenario;
 import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
 import com.gomomento.valkey.operator.harness.scenario.ValkeyClusterHandle;
@@ -29,9 +31,6 @@ class MigrateIT {
     private static final String DELETE = "Delete the cluster";
     private static final String PRIMARY = "shop-valkey-primary";
 
-    /** The longest pause that a move may cause. */
-    private static final Duration PAUSE = Duration.ofSeconds(10);
-
     /** A client with this time-out waits in the old server's pause until that server ends. */
     private static final Duration PATIENT = Duration.ofMinutes(5);
 
@@ -54,13 +53,44 @@ class MigrateIT {
         // The second client stands for a DNS cache that never forgets.
         try (OldClient byName = OldClient.start(move.host(PRIMARY), password, PATIENT);
                 OldClient byIp = OldClient.start(ip, password, HASTY)) {
-            move.follow(KEEP, 1, 2, 3, 4);
+            move.follow(KEEP, 1, 2, 3);
+            move.follow("Bitnami's headless name");
+            move.follow(KEEP, 4);
 
             assertMoved("Bitnami's chart", scenario.handle("shop-valkey"), password, byName, byIp);
         }
+        move.run("getent hosts " + move.host("shop-valkey-headless"), ip);
         assertThat(move.clusterIp("shop-valkey-replicas")).isEqualTo(replicasIp);
         assertThat(move.password(Chart.BITNAMI)).isEqualTo(password);
         move.run("helm list -n default -o json", "[]");
+    }
+
+    /** Otherwise a cache would stop evicting, and an application would fail at its next start, both without a warning. */
+    @Test
+    void theStatusSaysWhatApplicationsWouldMissBeforeTheCutOver(Scenario scenario)
+            throws IOException, InterruptedException {
+        String password = move.install(Chart.BITNAMI_CACHE);
+        try (RespConnection application = connect(password)) {
+            assertThat(application
+                            .call("CONFIG", "GET", "notify-keyspace-events")
+                            .items())
+                    .hasSize(2);
+            assertThat(application.call("KEYS", "*").items()).isEmpty();
+        }
+        ValkeyClusterHandle cluster = scenario.handle("shop-valkey");
+
+        move.follow(KEEP, 1, 2);
+
+        cluster.awaitMessage("add {maxmemory-policy: allkeys-lru, notify-keyspace-events: xE} to spec.valkey", LIMIT);
+        cluster.awaitMessage("clients ran CONFIG GET, which this cluster's user may not run", LIMIT);
+
+        cluster.patch(Map.of("valkey", Map.of("maxmemory-policy", "allkeys-lru", "notify-keyspace-events", "xE")));
+        cluster.awaitMessage("ready for the cut-over (the source's clients ran CONFIG GET, which", LIMIT);
+
+        move.follow(KEEP, 3);
+        try (RespConnection application = connect(password)) {
+            assertThat(application.call("INFO", "memory").text()).contains("maxmemory_policy:allkeys-lru");
+        }
     }
 
     @Test
@@ -204,6 +234,13 @@ class MigrateIT {
         cluster.awaitMessage("of this cluster, and a cluster can't import from itself", LIMIT);
     }
 
+    /** Connects to the application's address, once that leads to a server that takes writes. */
+    private RespConnection connect(String password) throws IOException {
+        String ip = move.clusterIp(PRIMARY);
+        OldClient.start(ip, password, HASTY).close();
+        return RespConnection.open(ip, Door.OPEN.as("default", password), LIMIT);
+    }
+
     private Map<String, Object> importFrom(String host) {
         return Map.of(
                 "configRef",
@@ -214,9 +251,15 @@ class MigrateIT {
                 Map.of("import", Map.of("address", host + ":6379")));
     }
 
-    /** Asks the new primary at its pod's address, so that no old server can answer. */
-    private static void assertMoved(String chart, ValkeyClusterHandle cluster, String password, OldClient... clients)
-            throws IOException {
+    /**
+     * Checks that the page's steps end the pause. The old server pauses writes for an hour, and holds a patient client until it stops. So the old
+     * servers must be gone, and each client must write again. The new primary is asked at its pod's address, so that no old server can answer.
+     */
+    private void assertMoved(String chart, ValkeyClusterHandle cluster, String password, OldClient... clients)
+            throws IOException, InterruptedException {
+        String oldPods =
+                "pod -n default -l app.kubernetes.io/name=valkey,app.kubernetes.io/managed-by!=valkey-operator";
+        move.run("kubectl wait --for=delete --timeout=120s " + oldPods + " && kubectl get " + oldPods, "No resources");
         String primary = cluster.livePods().stream()
                 .filter(pod -> "primary".equals(pod.getMetadata().getLabels().get("valkey.gomomento.com/role")))
                 .map(pod -> pod.getStatus().getPodIP())
@@ -229,9 +272,6 @@ class MigrateIT {
                     "The move of %s paused %s for %d ms.%n",
                     chart, client.key(), client.longestPause().toMillis());
         }
-        assertThat(clients)
-                .allSatisfy(client ->
-                        assertThat(client.longestPause()).as(client.key()).isLessThanOrEqualTo(PAUSE));
     }
 
     private static void assertHasVolumes(ValkeyClusterHandle cluster) {

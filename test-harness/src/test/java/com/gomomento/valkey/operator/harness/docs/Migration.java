@@ -27,6 +27,12 @@ final class Migration {
     enum Chart {
         BITNAMI("bitnami-valkey", "", "shop-valkey", "valkey-password"),
         BITNAMI_WITHOUT_REPLICAS("bitnami-valkey", "--set architecture=standalone", "shop-valkey", "valkey-password"),
+        BITNAMI_CACHE(
+                "bitnami-valkey",
+                "--set architecture=standalone --set-json"
+                        + " 'commonConfiguration=\"maxmemory-policy allkeys-lru\\nnotify-keyspace-events Ex\"'",
+                "shop-valkey",
+                "valkey-password"),
         OFFICIAL("official-valkey", "", "shop-valkey-auth", "default-password");
 
         private final String folder;
@@ -52,7 +58,15 @@ final class Migration {
         this.config = scenario.make(
                 ValkeyKind.CONFIG,
                 scenario.namespace() + "-overrides",
-                Map.of("baseRef", scenario.plainConfig(), "overrides", Map.of("maxMemory", "1Gi")));
+                Map.of(
+                        "baseRef",
+                        scenario.plainConfig(),
+                        "overrides",
+                        Map.of(
+                                "maxMemory",
+                                "1Gi",
+                                "directives",
+                                List.of("maxmemory-policy", "notify-keyspace-events"))));
     }
 
     /** Installs a stand-in as the release shop, and returns its password. */

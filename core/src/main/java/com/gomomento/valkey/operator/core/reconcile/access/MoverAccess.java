@@ -4,7 +4,10 @@ import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.ServerUsers;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.model.AclUser;
+import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.model.SecretText;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -36,7 +39,30 @@ final class MoverAccess {
         String rights =
                 fill.lost().isPresent() ? MoverUser.REFILL_RIGHTS : fill.user().rights();
         String mover = login(fill.user(), fill.attempt().number(), facts) + rights;
-        return Stream.concat(others, Stream.of(mover)).collect(Collectors.joining("\n"));
+        Stream<String> own = fill.user() == MoverUser.IMPORT ? Stream.of(mover, clientRights(users)) : Stream.of(mover);
+        return Stream.concat(others, own).collect(Collectors.joining("\n"));
+    }
+
+    /**
+     * Returns the line of {@link InternalUsers#CLIENT_RIGHTS}. It has the commands of the user default, as which most applications log in. If
+     * that user is off, it has the commands that any other client has.
+     */
+    static String clientRights(String users) {
+        List<Account> clients = Account.parseAll(users).stream()
+                .filter(account -> !account.internal() && account.logins().contains("on"))
+                .toList();
+        boolean hasDefault = clients.stream().anyMatch(account -> account.name().equals(AclUser.DEFAULT));
+        List<String> permissions = clients.stream()
+                .filter(account -> !hasDefault || account.name().equals(AclUser.DEFAULT))
+                .flatMap(account -> account.commands().stream())
+                .distinct()
+                .map(commands -> ("~* &* " + commands).strip())
+                .toList();
+        return new Account(
+                        InternalUsers.CLIENT_RIGHTS,
+                        List.of("off"),
+                        permissions.isEmpty() ? List.of("-@all") : permissions)
+                .line();
     }
 
     /** Returns the users of a server whose data is backed up for a restore. A write from now on would be in no backup. */

@@ -18,4 +18,16 @@ class MoverAccessTest {
     void clientsKeepOnlyTheirRightsToRead(String user, String readOnly) {
         assertThat(MoverAccess.readOnly(user)).isEqualTo(readOnly);
     }
+
+    /** The users of a closed server can't show what clients may run later. An administrator's rights must not hide what applications lack. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        user default on #1 ~* +@all -@admin;user root on #2 ~* +@all               | ~* &* +@all -@admin
+        user default off;user a on #1 ~a:* +get (~b +set);user b on #2 ~b +get     | ~* &* +get (~* &* +set)
+        user default off;user _operator on #1 +@all                                | -@all
+        """)
+    void anImportGetsAUserWithTheCommandsOfClientsThatCannotLogIn(String users, String rights) {
+        assertThat(MoverAccess.clientRights(users.replace(';', '\n')))
+                .isEqualTo("user _operator-client-rights off " + rights);
+    }
 }

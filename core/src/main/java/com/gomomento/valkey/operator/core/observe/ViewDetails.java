@@ -67,12 +67,12 @@ public record ViewDetails(
     /** Returns the name of the Secret from which applications read now. That is an earlier name until the wanted Secret is written. */
     public Optional<String> bindingName(ClusterDeclaration cluster) {
         return Optional.of(Password.bindingSecret(cluster))
-                .filter(bindings::containsKey)
+                .filter(name -> bindings.containsKey(name))
                 .or(() -> bindings.keySet().stream().findFirst());
     }
 
     /** Returns the data of the Secret that {@link #bindingName} names. */
     public Optional<Catalog.Secret> binding(ClusterDeclaration cluster) {
-        return bindingName(cluster).map(bindings::get);
+        return bindingName(cluster).map(name -> bindings.get(name));
     }
 }

@@ -151,7 +151,7 @@ final class AddressHolders {
         // Clients that knew an earlier pod reach the primary, also with SCAN, which is never redirected.
         shard.owner()
                 .filter(primary -> of(primary)
-                        .map(services::get)
+                        .map(address -> services.get(address))
                         .filter(ClientObject.Address::closed)
                         .isEmpty())
                 .ifPresent(primary -> free.forEach(address ->

@@ -1,5 +1,5 @@
 # A job queue for production, with its own ValkeyImage, ValkeyConfig and user. For a new cluster, take production.yaml.
-# It needs the roles of role.yaml, and three Secrets in its namespace: jobs-app with the key password, jobs-tls with tls.crt, tls.key
+# It needs the roles of role.yaml, and three Secrets in its namespace: jobs-login with the key password, jobs-tls with tls.crt, tls.key
 # and ca.crt, and jobs-s3 with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Write your own bucket and region below.
 # The quota has room for the servers and four more of their size: a spare server, a full sync, the mover, and your application.
 # Give it a new namespace: Pod Security and the quota apply to all pods there, and "kubectl delete -f" deletes the namespace.
@@ -144,7 +144,7 @@ spec:
     secretRef: jobs-tls
   acl:
     - username: app
-      passwordSecretRefs: [{name: jobs-app}]
+      passwordSecretRefs: [{name: jobs-login}]
       permissions:
         - {roleRef: writer, keys: [{pattern: "*"}], channels: ["*"]}
         - {roleRef: cluster-client}   # It allows INFO.

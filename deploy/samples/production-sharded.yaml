@@ -1,5 +1,5 @@
 # A sharded cluster for production, with its own ValkeyImage, ValkeyConfig and user. For a new cluster, take production.yaml.
-# It needs the roles of role.yaml, and three Secrets in its namespace: orders-app with the key password, orders-tls with tls.crt, tls.key
+# It needs the roles of role.yaml, and three Secrets in its namespace: orders-login with the key password, orders-tls with tls.crt, tls.key
 # and ca.crt, and orders-s3 with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Write your own bucket and region below.
 # The quota has room for the servers and four more of their size: a spare server, a full sync, the mover, and your application.
 # Give it a new namespace: Pod Security and the quota apply to all pods there, and "kubectl delete -f" deletes the namespace.
@@ -136,7 +136,7 @@ spec:
     secretRef: orders-tls
   acl:
     - username: app
-      passwordSecretRefs: [{name: orders-app}]
+      passwordSecretRefs: [{name: orders-login}]
       permissions:
         - {roleRef: writer, keys: [{pattern: "orders:*"}]}
         - {roleRef: cluster-client}   # Clients need it to find the pod that has a key.

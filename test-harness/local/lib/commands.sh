@@ -216,7 +216,8 @@ command_valkey_cli() {
         die "valkey-cli: no pod of $namespace/$cluster is ready (./dev$(name_option) kubectl -n $namespace get pods)"
     root=$(dirname "$(grep /images/valkey- "$STATE/run/images" | sort | tail -1)")/root
     mapfile -t tls < <(tls_arguments "$namespace" "$cluster")
-    password=$(kube -n "$namespace" get secret "$cluster-app" -o jsonpath='{.data.password}' 2>/dev/null | base64 -d) || true
+    password=$(kube -n "$namespace" get secret "$(kube -n "$namespace" get valkeycluster "$cluster" -o jsonpath='{.status.binding.name}')" \
+        -o jsonpath='{.data.password}' 2>/dev/null | base64 -d) || true
     if [[ $password && " $* " != *" --user "* ]]; then export REDISCLI_AUTH=$password; fi
     run_inside "$root/usr/lib64/ld-linux-x86-64.so.2" --library-path "$root/usr/lib/x86_64-linux-gnu" \
         --argv0 valkey-cli "$root/usr/bin/valkey-cli" -c -h "$pod.$cluster.$namespace.svc.$DNS_DOMAIN" -p 6379 \

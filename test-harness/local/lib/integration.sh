@@ -87,7 +87,19 @@ prepare_tools_of_tests() {
     ensure_modules
     ensure_helm
     ensure_earlier_libraries
+    ensure_spring_bindings
     if has_conda; then ensure_data_tools; fi
+}
+
+# ensure_spring_bindings: the jars of the application in SpringBindingIT.
+ensure_spring_bindings() {
+    local pom=$ROOT/test-harness/clients/bindings/libraries.xml
+    VALKEY_OPERATOR_IT_SPRING_BINDINGS=$CACHE/spring-bindings/$(sha256sum <"$pom" | cut -c1-12)
+    export VALKEY_OPERATOR_IT_SPRING_BINDINGS
+    [ ! -e "$VALKEY_OPERATOR_IT_SPRING_BINDINGS/complete" ] || return 0
+    maven -q -f "$pom" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
+        "-DoutputDirectory=$VALKEY_OPERATOR_IT_SPRING_BINDINGS"
+    touch "$VALKEY_OPERATOR_IT_SPRING_BINDINGS/complete"
 }
 
 ensure_earlier_libraries() {

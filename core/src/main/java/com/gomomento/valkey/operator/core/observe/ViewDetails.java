@@ -30,8 +30,9 @@ import java.util.TreeMap;
  * @param shutDown the members whose pods were seen to {@linkplain PodView#hasShutDown shut down}. A pod shows that only for a moment before it is gone.
  * @param sharedServices the Services that would send the clients of other servers to new pods of this cluster. An adapter looks only before the first
  *     pod exists.
- * @param takenServices the names of the cluster's Services that belong to somebody else. An adapter looks only for a cluster with
- *     {@code spec.bootstrap}. It must keep the cluster's EndpointSlices apart from these Services.
+ * @param takenServices the names of the cluster's Services that belong to somebody else. An adapter need look only for a standalone cluster and
+ *     for one with {@code spec.bootstrap}. It must keep the cluster's EndpointSlices apart from these Services.
+ * @param applicationHasName true if the taken Service with the cluster's own name leads to another port than Valkey's
  */
 @RecordBuilder
 public record ViewDetails(
@@ -45,7 +46,8 @@ public record ViewDetails(
         boolean ownsPassword,
         List<NodeName> shutDown,
         List<String> sharedServices,
-        List<String> takenServices)
+        List<String> takenServices,
+        boolean applicationHasName)
         implements ViewDetailsBuilder.With {
 
     /** The adapter supports none of these objects. */

@@ -90,6 +90,9 @@ public final class Markers {
     /** Finalizer of each ValkeyCluster that Momento's operator has made. An adoption removes it last. */
     public static final String MOMENTO_FINALIZER = PREFIX + "cleanup";
 
+    /** The operator sets this annotation on a standalone ValkeyCluster that leaves the Service of its name to an application. */
+    public static final String NO_HEADLESS_SERVICE = PREFIX + "no-headless-service";
+
     /** Annotation by which a user asks to undo the adoption of a ValkeyCluster. */
     public static final String UNDO_ADOPTION = PREFIX + "undo-adoption";
 

@@ -109,7 +109,8 @@ public final class ClusterObserver {
                             credentialsInUse(mirror, known, declaration),
                             stored.isPresent(),
                             accessFile(mirror, declaration),
-                            own(mirror.budgets, Names.disruptionBudget(key), uid, Optional::of)
+                            own(mirror.budgets, Names.secondBudget(key), uid, Optional::of)
+                                    .or(() -> own(mirror.budgets, Names.disruptionBudget(key), uid, Optional::of))
                                     .map(BudgetSeen::minAvailable)
                                     .orElse(OptionalInt.empty()),
                             own(mirror.secrets, Names.rotation(key), uid, SecretSeen::rotation),
@@ -162,7 +163,7 @@ public final class ClusterObserver {
                                 Stream.of(ServiceName.values()).map(name -> Names.forClients(key, name.suffix())))
                         .toList();
             case CONFIG_MAP -> List.of(Names.serverConfig(key), Names.forClients(key, ClientObject.Connection.SUFFIX));
-            case DISRUPTION_BUDGET -> List.of(Names.disruptionBudget(key));
+            case DISRUPTION_BUDGET -> List.of(Names.disruptionBudget(key), Names.secondBudget(key));
             case NETWORK_POLICY -> List.of(BusPolicyManifest.name(key));
             case SECRET ->
                 Stream.concat(

@@ -25,6 +25,7 @@ import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -114,10 +115,15 @@ public final class Mirror {
 
     /** Returns the objects by which clients find this cluster. */
     public ClientObjects clientObjects(ClusterDeclaration cluster) {
+        return clientObjects(cluster, Set.of());
+    }
+
+    /** Returns those objects. An EndpointSlice is not intact while it belongs to one of the Services of others that are {@code taken}. */
+    ClientObjects clientObjects(ClusterDeclaration cluster, Set<String> taken) {
         return ClientObjects.of(Stream.of(
-                        clientObjects(services, MirrorEntries.ServiceSeen::forClients, cluster),
-                        clientObjects(slices, Function.identity(), cluster),
-                        clientObjects(configMaps, MirrorEntries.ConfigMapSeen::forClients, cluster))
+                        clientObjects(services, MirrorEntries.ServiceSeen::forClients, cluster, taken),
+                        clientObjects(slices, Function.identity(), cluster, taken),
+                        clientObjects(configMaps, MirrorEntries.ConfigMapSeen::forClients, cluster, taken))
                 .flatMap(Function.identity())
                 .toList());
     }
@@ -130,7 +136,10 @@ public final class Mirror {
     }
 
     private <T> Stream<ClientObjects.Seen> clientObjects(
-            KindCache<T> cache, Function<T, Optional<ClientManifests.Read>> part, ClusterDeclaration cluster) {
+            KindCache<T> cache,
+            Function<T, Optional<ClientManifests.Read>> part,
+            ClusterDeclaration cluster,
+            Set<String> taken) {
         return cache.ownedBy(cluster.key().namespace(), cluster.uid()).stream()
                 .filter(object -> !object.name().name().endsWith(ClientManifests.TWIN))
                 .flatMap(object -> part
@@ -139,9 +148,15 @@ public final class Mirror {
                                 read.object(),
                                 object.uid(),
                                 object.resourceVersion(),
-                                isIntact(read, cluster),
+                                isIntact(read, cluster) && !leadsOthersHere(read, cluster, taken),
                                 read.address()))
                         .stream());
+    }
+
+    private static boolean leadsOthersHere(ClientManifests.Read read, ClusterDeclaration cluster, Set<String> taken) {
+        return read.object() instanceof ClientObject.EndpointSlice slice
+                && !read.detached()
+                && taken.contains(slice.service().of(cluster.key()));
     }
 
     private boolean isIntact(ClientManifests.Read read, ClusterDeclaration cluster) {

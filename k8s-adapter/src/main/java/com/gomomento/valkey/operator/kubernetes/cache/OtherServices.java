@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 
 /**
  * Asks the API server for the Services of others that are in a cluster's way. No watch has them, because a large Kubernetes has thousands,
- * and they matter only while a cluster is new.
+ * and they matter only while a cluster is new or lacks one of its own.
  */
 public final class OtherServices {
 
@@ -51,12 +51,16 @@ public final class OtherServices {
         boolean getsFirstPods = view.pods().isEmpty()
                 && cluster.formedAt().isEmpty()
                 && view.aclFile().isPresent();
-        if (!getsFirstPods && cluster.bootstrap().isEmpty()) {
+        Map<String, KubeObject> taken = taken(view, cluster);
+        if (!getsFirstPods && taken.isEmpty()) {
             return new Decoded.Usable<>(view);
         }
+        KubeObject namesake = taken.get(cluster.key().name());
         try {
             return new Decoded.Usable<>(view.withDetails(view.details()
-                    .withTakenServices(cluster.bootstrap().isPresent() ? taken(cluster) : List.of())
+                    .withTakenServices(List.copyOf(taken.keySet()))
+                    .withApplicationHasName(namesake != null && !leadsToServers(namesake))
+                    .withClientObjects(Optional.of(mirror.clientObjects(cluster, taken.keySet())))
                     .withSharedServices(getsFirstPods ? shared(cluster) : List.of())));
         } catch (WatchFailure e) {
             return new Decoded.Unusable<>(
@@ -79,24 +83,39 @@ public final class OtherServices {
         addresses.remove(cluster);
     }
 
-    private List<String> taken(ClusterDeclaration cluster) {
+    /** Returns the Services of others by their names. It asks only for names that the cluster needs and does not own. */
+    private Map<String, KubeObject> taken(KubernetesView view, ClusterDeclaration cluster) {
         ClusterKey key = cluster.key();
-        List<String> names = cluster.reach().isStandalone()
-                ? List.of(key.name(), ServiceName.PRIMARY.of(key), ServiceName.REPLICAS.of(key))
-                : List.of(key.name());
-        return names.stream()
-                .filter(name -> !mirror.ownsService(cluster, name) && isTaken(name, cluster))
-                .toList();
+        boolean standalone = cluster.reach().isStandalone();
+        List<String> names = new ArrayList<>();
+        if (standalone
+                ? !cluster.requests().containsKey(Markers.NO_HEADLESS_SERVICE)
+                : cluster.bootstrap().isPresent()
+                        || !view.clientObjects().hostNames().isEmpty()) {
+            names.add(key.name());
+        }
+        if (standalone) {
+            names.addAll(List.of(ServiceName.PRIMARY.of(key), ServiceName.REPLICAS.of(key)));
+        } else if (!view.clientObjects().slices(ServiceName.EXTERNAL).isEmpty()) {
+            names.add(ServiceName.EXTERNAL.of(key));
+        }
+        Map<String, KubeObject> taken = new TreeMap<>();
+        names.stream()
+                .filter(name -> !mirror.ownsService(cluster, name))
+                .forEach(name -> foreign(name, cluster).ifPresent(service -> taken.put(name, service)));
+        return taken;
     }
 
     /** If the API server does not answer, the name counts as free. Kubernetes then refuses the creation of a second Service. */
-    private boolean isTaken(String name, ClusterDeclaration cluster) {
+    private Optional<KubeObject> foreign(String name, ClusterDeclaration cluster) {
         Answer answer =
                 api.get(ResourceKind.SERVICE.path(new ObjectName(cluster.key().namespace(), name)));
         KubeObject service = answer.body();
         // The cluster takes a leftover over, and its own Service may only be late in the watch.
-        if (!answer.successful() || Markers.OPERATOR.equals(service.labels().get(Markers.MANAGED_BY))) {
-            return false;
+        if (!answer.successful()
+                || Markers.OPERATOR.equals(service.labels().get(Markers.MANAGED_BY))
+                || Cached.isOwnedBy(service, cluster.uid())) {
+            return Optional.empty();
         }
         service.at("spec")
                 .text("clusterIP")
@@ -104,7 +123,7 @@ public final class OtherServices {
                 .ifPresent(ip -> addresses
                         .computeIfAbsent(cluster.key(), _ -> new ConcurrentHashMap<>())
                         .put(name, ip));
-        return true;
+        return Optional.of(service);
     }
 
     /** Users may have a Service of their own for this cluster. So only a Service counts that also leads to pods of somebody else. */

@@ -25,7 +25,7 @@ import tools.jackson.core.util.JsonRecyclerPools;
  */
 public final class JsonReader implements AutoCloseable {
 
-    /** Skipped while reading: the operator doesn't use it, and it makes up more than half of many objects. */
+    /** Skipped while reading: the operator seldom needs it, and it makes up more than half of many objects. */
     private static final String SKIPPED = "managedFields";
 
     /** Each field of the metadata has a limit of its own, so that labels can't crowd out the name or the owner. */
@@ -151,7 +151,7 @@ public final class JsonReader implements AutoCloseable {
             String name = name();
             JsonToken first = parser.nextToken();
             room = metadata ? LARGEST_METADATA_FIELD : room;
-            if (metadata && name.equals(SKIPPED)) {
+            if (metadata && name.equals(SKIPPED) && !limits.managedFields()) {
                 parser.skipChildren();
                 fields.put(KubeObject.MANAGED, true);
             } else if (metadata && name.equals("ownerReferences") && first == JsonToken.START_ARRAY) {

@@ -40,7 +40,8 @@ public final class ClientManifests {
     /** Ends the name of an EndpointSlice that repeats another with the pods' second addresses. */
     public static final String TWIN = "-dual-stack";
 
-    static final String SERVICE_NAME = "kubernetes.io/service-name";
+    /** The label by which an EndpointSlice belongs to a Service. */
+    public static final String SERVICE_NAME = "kubernetes.io/service-name";
 
     /** Annotation of a Service: the names of the annotations that come from the spec. Those of other programs stay. */
     private static final String OWN_ANNOTATIONS = Markers.PREFIX + "annotations";

@@ -39,6 +39,11 @@ public final class Names {
         return ObjectName.of(key);
     }
 
+    /** The budget has this name if an application's budget has the cluster's. */
+    public static ObjectName secondBudget(ClusterKey key) {
+        return new ObjectName(key.namespace(), key.name() + "-servers");
+    }
+
     public static ObjectName serverConfig(ClusterKey key) {
         return new ObjectName(key.namespace(), key.name() + "-config");
     }

@@ -42,7 +42,7 @@ import java.util.TreeMap;
 public final class OwnedObjects {
 
     /** The Service Binding specification asks for this type of Secret. */
-    static final String BINDING_TYPE = "servicebinding.io/" + Binding.TYPE;
+    public static final String BINDING_TYPE = "servicebinding.io/" + Binding.TYPE;
 
     /** The annotation with the name under which the operator has written a Secret for applications. */
     private static final String WRITTEN_AS = Markers.PREFIX + "written-as";
@@ -202,10 +202,9 @@ public final class OwnedObjects {
      * The PodDisruptionBudget. It sets {@code minAvailable} as a number and not {@code maxUnavailable}. Kubernetes
      * computes the latter from the owner's scale subresource, and ours counts shards, not pods.
      */
-    public static PodDisruptionBudget disruptionBudget(ClusterDeclaration owner, int minAvailable) {
+    public static PodDisruptionBudget disruptionBudget(ClusterDeclaration owner, ObjectName name, int minAvailable) {
         return new PodDisruptionBudgetBuilder()
-                .withMetadata(
-                        ownedBy(owner, Names.disruptionBudget(owner.key())).build())
+                .withMetadata(ownedBy(owner, name).build())
                 .withNewSpec()
                 .withNewMinAvailable(minAvailable)
                 .withUnhealthyPodEvictionPolicy(EVICTION_POLICY)
@@ -219,8 +218,14 @@ public final class OwnedObjects {
      */
     static boolean isDisruptionBudget(KubeObject budget) {
         KubeObject spec = budget.at("spec");
+        ClusterKey cluster = budget.metadata().objects("ownerReferences").stream()
+                .filter(owner -> owner.flag("controller"))
+                .flatMap(owner -> owner.text("name").stream())
+                .findFirst()
+                .map(name -> new ClusterKey(budget.objectName().namespace(), name))
+                .orElseGet(() -> keyOf(budget));
         return spec.hasText("unhealthyPodEvictionPolicy", EVICTION_POLICY)
-                && spec.at("selector").texts("matchLabels").equals(Markers.selector(keyOf(budget)));
+                && spec.at("selector").texts("matchLabels").equals(Markers.selector(cluster));
     }
 
     /**

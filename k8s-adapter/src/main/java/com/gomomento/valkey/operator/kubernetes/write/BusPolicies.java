@@ -87,6 +87,9 @@ public record BusPolicies(
 
     @Override
     public ActionResult delete(ClusterDeclaration owner) {
-        return writer.deleteOwn(ResourceKind.NETWORK_POLICY, owner, BusPolicyManifest.name(owner.key()));
+        ObjectName name = BusPolicyManifest.name(owner.key());
+        return writer.others()
+                .spare(ResourceKind.NETWORK_POLICY, owner, name)
+                .orElseGet(() -> writer.deleteOwn(ResourceKind.NETWORK_POLICY, owner, name));
     }
 }

@@ -8,12 +8,14 @@ import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.cache.OtherServices;
 import com.gomomento.valkey.operator.kubernetes.cache.TwinSlice;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.ClientManifests;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -73,7 +75,11 @@ public record ClientWriter(OwnedWriter writer, Mirror mirror, OtherServices othe
             when version.isPresent() -> change(owner, object, version.get(), kind, name);
             case ClientAction.Write(ClientObject object, Optional<String> _) ->
                 // An object that existed is in the mirror now, so the next plan can compare it.
-                create(owner, object, kind, name).asResult(_ -> new ActionResult.AlreadyDone());
+                // Helm takes an object out of the watch when it applies its own labels.
+                create(owner, object, kind, name)
+                        .asResult(_ -> writer.others()
+                                .leave(kind, owner, name, manifest(owner, object, Optional.empty()))
+                                .orElseGet(ActionResult.AlreadyDone::new));
         };
     }
 
@@ -99,7 +105,19 @@ public record ClientWriter(OwnedWriter writer, Mirror mirror, OtherServices othe
             return new ActionResult.AlreadyDone();
         }
         Map<String, Object> manifest = manifest(owner, object, before.map(ClientObjects.Seen::object));
-        ActionResult result = writer.merge(kind, name, "", metadata(manifest, version), manifest);
+        Map<String, Object> metadata = metadata(manifest, version);
+        if (kind == ResourceKind.ENDPOINT_SLICE) {
+            Map<String, Object> labels = new HashMap<>(new KubeObject(metadata).texts("labels"));
+            // A null removes the label, so that a Service of somebody else no longer leads to these pods.
+            labels.putIfAbsent(ClientManifests.SERVICE_NAME, null);
+            metadata.put("labels", labels);
+        } else {
+            Optional<ActionResult> left = writer.others().leave(kind, owner, name, manifest);
+            if (left.isPresent()) {
+                return left.get();
+            }
+        }
+        ActionResult result = writer.merge(kind, name, "", metadata, manifest);
         boolean overtaken = result instanceof ActionResult.Rejected(String reason)
                 && !reason.endsWith(OwnedWriter.UNDONE)
                 && atVersion(owner, object, version).isEmpty();

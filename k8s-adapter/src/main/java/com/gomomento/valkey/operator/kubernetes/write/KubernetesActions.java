@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction.WriteRecordStatu
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.kubernetes.cache.Cached;
 import com.gomomento.valkey.operator.kubernetes.cache.ClusterObserver;
 import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
@@ -66,8 +67,7 @@ public final class KubernetesActions {
                         ResourceKind.SECRET,
                         owner,
                         OwnedObjects.access(owner, emptyingTheRest(content, owner), credentials(owner)));
-            case KubernetesAction.ApplyDisruptionBudget(int minAvailable) ->
-                writer.apply(ResourceKind.DISRUPTION_BUDGET, owner, OwnedObjects.disruptionBudget(owner, minAvailable));
+            case KubernetesAction.ApplyDisruptionBudget(int minAvailable) -> applyBudget(owner, minAvailable);
             case KubernetesAction.CreateCredentials _ -> createCredentials(owner);
             case CreateMember member -> members.create(owner, member);
             case DeletePod pod -> deletePod(owner, pod);
@@ -84,6 +84,30 @@ public final class KubernetesActions {
                 .filter(cluster -> cluster.value().servesUnready())
                 .isPresent();
         return writer.apply(ResourceKind.SERVICE, owner, OwnedObjects.service(owner, namesUnready));
+    }
+
+    /** Nothing refers to a budget by its name, so it takes another if an application has the first. It then keeps that one. */
+    private ActionResult applyBudget(ClusterDeclaration owner, int minAvailable) {
+        ResourceKind kind = ResourceKind.DISRUPTION_BUDGET;
+        ObjectName second = Names.secondBudget(owner.key());
+        if (mirror.of(kind)
+                .get(second)
+                .filter(budget -> budget.ownedBy(owner.uid()))
+                .isEmpty()) {
+            ObjectName first = Names.disruptionBudget(owner.key());
+            ActionResult result = writer.apply(kind, owner, OwnedObjects.disruptionBudget(owner, first, minAvailable));
+            if (!(result instanceof ActionResult.Rejected) || !isOfApplication(writer.fetch(kind, first), owner)) {
+                return result;
+            }
+        }
+        return writer.apply(kind, owner, OwnedObjects.disruptionBudget(owner, second, minAvailable));
+    }
+
+    /** The budget of an earlier cluster selects the same pods, and Kubernetes evicts no pod that has two budgets. */
+    private static boolean isOfApplication(Answer budget, ClusterDeclaration owner) {
+        return budget.successful()
+                && !Cached.isOwnedBy(budget.body(), owner.uid())
+                && !Markers.OPERATOR.equals(budget.body().labels().get(Markers.MANAGED_BY));
     }
 
     /** An apply removes only the keys that an earlier apply has set. So a text that is no longer wanted is overwritten. */

@@ -114,11 +114,12 @@ public final class OwnedWriter {
     ActionResult apply(ResourceKind kind, ClusterDeclaration owner, ObjectName name, Map<String, Object> body) {
         Optional<String> seen = ownUid(kind, owner, name);
         if (seen.isPresent()) {
-            return applyOver(kind, name, seen.get(), body);
+            return applyOver(kind, owner, name, seen.get(), body);
         }
         return create(kind, owner, name, body)
-                .asResult(object ->
-                        object.has(body) ? new ActionResult.AlreadyDone() : applyOver(kind, name, object.uid(), body));
+                .asResult(object -> object.has(body)
+                        ? new ActionResult.AlreadyDone()
+                        : applyOver(kind, owner, name, object.uid(), body));
     }
 
     ActionResult apply(ResourceKind kind, ClusterDeclaration owner, HasMetadata object) {
@@ -282,7 +283,12 @@ public final class OwnedWriter {
     }
 
     static ActionResult foreign(ResourceKind kind, ObjectName name) {
-        return new ActionResult.Rejected(kind.kind() + " " + name.name() + " exists and belongs to somebody else");
+        return new ActionResult.Rejected(kind.kind() + " " + name.name()
+                + " exists and belongs to somebody else; rename it, or create this cluster under another name");
+    }
+
+    OtherAppliers others() {
+        return new OtherAppliers(api, mirror);
     }
 
     /**
@@ -310,20 +316,19 @@ public final class OwnedWriter {
         return new Creation.Failed(leftOver(answer.body()) ? ownerless(kind, name) : foreign(kind, name));
     }
 
-    /**
-     * True if the object has the operator's label but no owner. This happens after (1) a restored backup, or (2) a
-     * cluster deletion that kept the cluster's objects.
-     */
+    /** True if the object has the operator's label but no owner, as after a restored backup or a deletion that orphaned it. */
     static boolean leftOver(KubeObject object) {
         return object.metadata().objects("ownerReferences").isEmpty()
                 && Markers.OPERATOR.equals(object.labels().get(Markers.MANAGED_BY));
     }
 
-    /**
-     * Applies {@code body} by force. The cluster owns the object, so the operator's values replace changes that others
-     * made to these fields. All other fields stay as they are.
-     */
-    private ActionResult applyOver(ResourceKind kind, ObjectName name, String uid, Map<String, Object> body) {
+    /** Applies {@code body} by force, unless somebody else applies the object. That undoes edits of these fields, and keeps all others. */
+    private ActionResult applyOver(
+            ResourceKind kind, ClusterDeclaration owner, ObjectName name, String uid, Map<String, Object> body) {
+        Optional<ActionResult> left = others().leave(kind, owner, name, body);
+        if (left.isPresent()) {
+            return left.get();
+        }
         SortedMap<String, Object> metadata = new TreeMap<>(OwnedObjects.metadata(body));
         metadata.put("uid", uid);
         SortedMap<String, Object> guarded = withMetadata(body, metadata);
@@ -375,10 +380,7 @@ public final class OwnedWriter {
         return isObject && body.terminating() && (graceful || metadata.fields().containsKey("finalizers"));
     }
 
-    /**
-     * Turns an answer into a result. An error about a Secret may quote its content, so only the code and reason are
-     * kept (invariant S19).
-     */
+    /** Turns an answer into a result. An error about a Secret may quote its content, so only the code and reason are kept (invariant S19). */
     static ActionResult result(ResourceKind kind, Answer answer) {
         if (kind == ResourceKind.SECRET
                 && answer instanceof Answer.Reply reply

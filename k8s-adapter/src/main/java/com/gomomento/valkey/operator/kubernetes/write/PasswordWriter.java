@@ -76,12 +76,19 @@ public record PasswordWriter(OwnedWriter writer) implements PasswordPort {
 
     @Override
     public ActionResult writeBinding(ClusterDeclaration owner, String name, Catalog.Secret content) {
-        return writer.apply(ResourceKind.SECRET, owner, OwnedObjects.binding(owner, name, content));
+        ObjectName secret = new ObjectName(owner.key().namespace(), name);
+        ActionResult result = writer.apply(ResourceKind.SECRET, owner, OwnedObjects.binding(owner, name, content));
+        return result.equals(OwnedWriter.foreign(ResourceKind.SECRET, secret))
+                ? new ActionResult.Rejected("Secret " + name
+                        + " exists and belongs to somebody else; set spec.password.secret.name to another name")
+                : result;
     }
 
     @Override
     public ActionResult deleteBinding(ClusterDeclaration owner, String name) {
-        return writer.deleteOwn(
-                ResourceKind.SECRET, owner, new ObjectName(owner.key().namespace(), name));
+        ObjectName secret = new ObjectName(owner.key().namespace(), name);
+        return writer.others()
+                .spare(ResourceKind.SECRET, owner, secret)
+                .orElseGet(() -> writer.deleteOwn(ResourceKind.SECRET, owner, secret));
     }
 }

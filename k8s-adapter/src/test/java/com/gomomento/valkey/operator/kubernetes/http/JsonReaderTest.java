@@ -56,7 +56,7 @@ class JsonReaderTest {
     void aTextIsReadExactlyOrLeftOut() throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         List<String> pieces = List.of("a", "\"", "\\", "\u0001", "é", "€", "😀", "\n");
-        DecodeLimits small = new DecodeLimits(60, 1 << 20, Set.of("text", "after")::contains);
+        DecodeLimits small = new DecodeLimits(60, 1 << 20, Set.of("text", "after")::contains, false);
         int leftOut = 0;
         for (int round = 0; round < 2_000; round++) {
             StringBuilder text = new StringBuilder("a");

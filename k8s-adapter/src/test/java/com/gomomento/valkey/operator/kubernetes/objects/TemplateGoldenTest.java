@@ -75,7 +75,9 @@ class TemplateGoldenTest {
 
     @Test
     void disruptionBudget() throws IOException {
-        assertGolden("disruption-budget.json", OwnedObjects.disruptionBudget(Fixtures.declaration(), 5));
+        assertGolden(
+                "disruption-budget.json",
+                OwnedObjects.disruptionBudget(Fixtures.declaration(), Names.disruptionBudget(Fixtures.KEY), 5));
     }
 
     @Test
@@ -98,7 +100,8 @@ class TemplateGoldenTest {
     @Test
     void theCreatedObjectsCountAsUpToDate() {
         KubeObject service = new KubeObject(Models.fields(OwnedObjects.service(Fixtures.declaration(), false)));
-        KubeObject budget = new KubeObject(Models.fields(OwnedObjects.disruptionBudget(Fixtures.declaration(), 5)));
+        KubeObject budget = new KubeObject(Models.fields(
+                OwnedObjects.disruptionBudget(Fixtures.declaration(), Names.disruptionBudget(Fixtures.KEY), 5)));
 
         assertThat(MirrorEntries.service(service).upToDate()).isTrue();
         assertThat(MirrorEntries.budget(budget).minAvailable()).hasValue(5);
@@ -107,7 +110,8 @@ class TemplateGoldenTest {
     /** It lets a drain evict every pod that is not Ready, so the operator must write it anew. */
     @Test
     void theBudgetOfAnEarlierReleaseIsOutOfDate() {
-        Map<String, Object> budget = Models.fields(OwnedObjects.disruptionBudget(Fixtures.declaration(), 5));
+        Map<String, Object> budget = Models.fields(
+                OwnedObjects.disruptionBudget(Fixtures.declaration(), Names.disruptionBudget(Fixtures.KEY), 5));
         Map<Object, Object> spec = new HashMap<>((Map<?, ?>) budget.getOrDefault("spec", Map.of()));
         spec.put("unhealthyPodEvictionPolicy", "AlwaysAllow");
         budget.put("spec", spec);

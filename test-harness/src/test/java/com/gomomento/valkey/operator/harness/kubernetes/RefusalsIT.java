@@ -53,7 +53,9 @@ class RefusalsIT extends SharedBed {
                 .create();
 
         assertThat(cluster.run(new ApplyService()))
-                .isEqualTo(new Rejected("Service squatted exists and belongs to somebody else"));
+                .isEqualTo(
+                        new Rejected(
+                                "Service squatted exists and belongs to somebody else; rename it, or create this cluster under another name"));
 
         Service service = bed.admin()
                 .services()
@@ -114,7 +116,8 @@ class RefusalsIT extends SharedBed {
         CreateMember theirs = other.member("00002");
         other.run(theirs);
         String uid = other.pod(theirs).uid();
-        Rejected foreign = new Rejected("Pod other-00002 exists and belongs to somebody else");
+        Rejected foreign = new Rejected(
+                "Pod other-00002 exists and belongs to somebody else; rename it, or create this cluster under another name");
         assertThat(cluster.run(new DeletePod(theirs.name(), uid, "1", 0))).isEqualTo(foreign);
         assertThat(cluster.run(new MarkPod(theirs.name(), uid, new TreeMap<>(Map.of("a", "b")), new TreeMap<>())))
                 .isEqualTo(foreign);

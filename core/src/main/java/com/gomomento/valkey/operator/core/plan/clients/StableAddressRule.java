@@ -50,6 +50,12 @@ public final class StableAddressRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
+        if (ServiceNames.isTaken(situation.metadata().key().name(), situation)) {
+            // The EndpointSlice would lead the clients of somebody else's Service to these servers.
+            own(situation)
+                    .filter(seen -> seen.object() instanceof ClientObject.HostNames)
+                    .forEach(seen -> draft.act(deletion(seen)));
+        }
         if (!StableAddresses.areWanted(situation)) {
             remove(situation, draft);
             return;

@@ -15,6 +15,7 @@ import java.util.List;
  * Gap: the Service, the ConfigMap or a Secret is missing or differs.
  *
  * <p>Action: write it. Credentials are created once and never overwritten. No pod is created while the Service of other servers would select it.
+ * A standalone cluster does without the Service if its name is taken.
  *
  * <p>Evidence: what the cluster's UID owns.
  *
@@ -31,6 +32,7 @@ public final class SharedObjectsRule implements Rule.Repair {
     public void apply(Situation situation, Draft draft) {
         KubernetesView view = situation.cluster().kubernetes();
         boolean needsService = !view.servicePresent()
+                && !ServiceNames.doesWithoutHeadless(situation, draft)
                 && !ServiceNames.withholds(situation.metadata().key().name(), situation, draft);
         if (needsService) {
             draft.act(new KubernetesAction.ApplyService());

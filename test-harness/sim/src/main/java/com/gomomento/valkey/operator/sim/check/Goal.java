@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.PodRecipe;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
@@ -224,8 +225,13 @@ public final class Goal {
 
     private Optional<String> support(Stored cluster) {
         String uid = cluster.uid();
+        boolean needsHeadless = truth.api()
+                .restores()
+                .flatMap(notes -> notes.annotation(cluster, Markers.NO_HEADLESS_SERVICE))
+                .isEmpty();
         boolean whole =
                 truth.owned(Kind.SERVICE, uid).stream().anyMatch(object -> object.content() instanceof Content.Service)
+                                == needsHeadless
                         && truth.owned(Kind.CONFIG_MAP, uid).stream()
                                         .filter(object -> object.content() instanceof Content.ServerConfig)
                                         .count()

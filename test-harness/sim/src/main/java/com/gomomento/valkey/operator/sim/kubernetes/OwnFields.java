@@ -50,6 +50,8 @@ public record OwnFields(
         SELECTS_PODS,
         /** Its Services have the names of the cluster's. */
         HAS_NAMES,
+        /** It is the chart of an application, whose Service has the name of a standalone cluster. */
+        OF_APPLICATION,
         /** It was uninstalled, or there never was one. */
         GONE
     }

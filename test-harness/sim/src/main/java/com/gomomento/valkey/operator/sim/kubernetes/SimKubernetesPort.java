@@ -308,6 +308,7 @@ public final class SimKubernetesPort implements KubernetesPort {
                         .map(NodeRecord::name)
                         .toList())
                 .withTakenServices(takenServices(cluster))
+                .withApplicationHasName(applicationHasName(cluster))
                 .withSharedServices(sharedServices(cluster, view)));
         return new Present(
                 declaration,
@@ -330,10 +331,21 @@ public final class SimKubernetesPort implements KubernetesPort {
                 : List.of();
     }
 
+    private static boolean applicationHasName(Stored cluster) {
+        Content.Spec spec = cluster.cluster().spec();
+        return spec.data().own().chart() == OwnFields.Chart.OF_APPLICATION
+                && spec.reach().isStandalone();
+    }
+
     private static List<String> takenServices(Stored cluster) {
+        if (applicationHasName(cluster)) {
+            return List.of(cluster.key().name());
+        }
         DataSpec data = cluster.cluster().spec().data();
         String name = cluster.key().name();
-        return data.own().chart() != OwnFields.Chart.GONE && data.bootstrap().isPresent()
+        return data.own().chart() != OwnFields.Chart.GONE
+                        && data.own().chart() != OwnFields.Chart.OF_APPLICATION
+                        && data.bootstrap().isPresent()
                 ? List.of(name, name + "-primary", name + "-replicas")
                 : List.of();
     }

@@ -16,6 +16,7 @@ import com.gomomento.valkey.operator.core.objects.ObjectRef;
 import com.gomomento.valkey.operator.core.objects.ObjectView;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ObjectAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
@@ -85,7 +86,7 @@ final class SimObjectPort implements ObjectPort {
         Map<String, String> requests = new TreeMap<>(present.declaration().requests());
         restores.note(cluster).ifPresent(text -> requests.put(ClusterNote.ANNOTATION, text));
         restores.choice(cluster).ifPresent(name -> requests.put(DefaultConfig.CHOICE, name));
-        for (String name : List.of(Password.IMPLIED, BusPolicy.MANAGED)) {
+        for (String name : List.of(Markers.NO_HEADLESS_SERVICE, Password.IMPLIED, BusPolicy.MANAGED)) {
             restores.annotation(cluster, name).ifPresent(text -> requests.put(name, text));
         }
         ClusterDeclaration declaration = present.declaration().withAuthentication(restores.authentication(cluster));

@@ -62,6 +62,7 @@ final class OneObjectUsers {
         }
         Dice dice = new Dice(scenario.seed() ^ 0x0b1ec7);
         Password password = new Password(Optional.empty(), dice.chance(750) ? GRACE_SECONDS : 0, SecretTemplate.NONE);
+        OwnFields.Chart neighbour = scenario.seed() % 3 == 2 ? OwnFields.Chart.OF_APPLICATION : OwnFields.Chart.GONE;
         for (Scenario.ClusterPlan plan : scenario.clusters()) {
             boolean moves = plan.data().bootstrap().isPresent();
             asked.put(
@@ -72,7 +73,7 @@ final class OneObjectUsers {
                             Optional.of(password),
                             true,
                             Optional.empty(),
-                            moves ? OwnFields.Chart.SELECTS_PODS : OwnFields.Chart.GONE));
+                            moves ? OwnFields.Chart.SELECTS_PODS : neighbour));
             if (moves) {
                 world.timeline().after(Math.min(NARROW_MILLIS, scenario.healMillis()), () -> {
                     edit(

@@ -77,6 +77,23 @@ class OneObjectTest {
         assertThat(cluster(world).cluster().spec().data().own().chart()).isEqualTo(OwnFields.Chart.GONE);
     }
 
+    /** If the cluster took the name while the application is uninstalled, the next installation would fail, or lead to Valkey. */
+    @Test
+    void aStandaloneClusterLeavesItsNameToAnApplicationForGood() {
+        World world = world("seed=2 heal=60000 ONE_OBJECT cluster=cache replicas=1 standalone");
+        List<OwnFields.Chart> before = new ArrayList<>();
+        world.timeline().after(60_000, () -> {
+            OwnFields own = cluster(world).cluster().spec().data().own();
+            before.add(own.chart());
+            edit(world, own.with(OwnFields.Chart.GONE));
+        });
+
+        passed(world);
+
+        assertThat(before).containsExactly(OwnFields.Chart.OF_APPLICATION);
+        assertThat(world.api().list(Kind.SERVICE)).noneMatch(service -> service.content() instanceof Content.Service);
+    }
+
     @Test
     void anotherUserReplacesEveryPod() {
         World world = world("seed=1 heal=60000 cluster=cache shards=2 replicas=1");

@@ -335,7 +335,8 @@ class OneObjectIT {
                                 Map.of("secretRef", "shop-tls"),
                                 "acl",
                                 List.of(Door.TESTER.binding(scenario.fullRole(), "*")))));
-        cluster.awaitMessage("Secret shop-app exists and belongs to somebody else", LIMIT);
+        cluster.awaitMessage(
+                "Secret shop-app exists and belongs to somebody else; set spec.password.secret.name", LIMIT);
         assertThat(bound(scenario, "theirs")).isEqualTo("kept");
 
         scenario.deleteSecret(BINDING);

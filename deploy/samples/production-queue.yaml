@@ -56,7 +56,7 @@ spec:
         - port: 6379
         - port: 16379
 ---
-# The servers connect only to each other. They use IP addresses, so they need no DNS.
+# The servers connect only to each other. "kubectl valkey cli" runs in their pods, and needs DNS to follow redirects.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -73,6 +73,12 @@ spec:
       ports:
         - port: 6379
         - port: 16379
+    # DNS, wherever it runs. OpenShift's listens on 5353.
+    - ports:
+        - {protocol: UDP, port: 53}
+        - {protocol: TCP, port: 53}
+        - {protocol: UDP, port: 5353}
+        - {protocol: TCP, port: 5353}
 ---
 # The pods that run backups, restores and imports.
 apiVersion: networking.k8s.io/v1

@@ -1,5 +1,4 @@
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.Set;
 import javax.net.ssl.*;
 import redis.clients.jedis.*;
@@ -27,7 +26,6 @@ final class WithJedis {
         return env.get("VALKEY_MODE").equals("Cluster")
                 ? RedisClusterClient.builder()
                         .nodes(Set.of(address))
-                        .topologyRefreshPeriod(Duration.ofSeconds(5)) // Without it, subscribe never learns of new pods.
                         .clientConfig(config)
                         .build()
                 : RedisClient.builder()

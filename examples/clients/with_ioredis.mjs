@@ -19,12 +19,6 @@ export function connect(sharded = env.VALKEY_MODE === "Cluster") {
   }
   // By default, Cluster replaces the host name with an IP address, which the certificate does not contain.
   const dnsLookup = (host, done) => done(null, host);
-  const client = new Cluster([address], { redisOptions: options, dnsLookup, slotsRefreshInterval: 5000 });
-  // Cluster asks only the pods that it knows. When none of them answers, it must begin again with the Service's name.
-  const refresh = client.refreshSlotsCache.bind(client);
-  client.refreshSlotsCache = (done) => refresh((error) => {
-    done?.(error);
-    if (error && client.status === "ready") client.disconnect(true);
-  });
+  const client = new Cluster([address], { redisOptions: options, dnsLookup });
   return client.on("+node", follow).on("refresh", () => client.nodes().forEach(follow));
 }

@@ -1,4 +1,5 @@
 import { readFileSync, watchFile } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import { createClient, createCluster } from "redis";
 
 const env = process.env;
@@ -10,7 +11,16 @@ if (env.VALKEY_TLS === "true") {
   watchFile(env.VALKEY_CA, { persistent: false }, () => (socket.ca[0] = readFileSync(env.VALKEY_CA)));
 }
 
-export function connect(sharded = env.VALKEY_MODE === "Cluster") {
+// It keeps a list of slots with gaps for ever, if it asks while the shards come back one by one. Only connecting again renews that list.
+async function closeGaps(cluster) {
+  while (await sleep(5000, true, { ref: false }) && cluster.isOpen) {
+    if (!cluster.slots.includes(undefined)) continue;
+    cluster.destroy();
+    while (!await cluster.connect().catch(() => sleep(500)));
+  }
+}
+
+export async function connect(sharded = env.VALKEY_MODE === "Cluster") {
   const credentials = async () => ({ username: login("username"), password: login("password") });
   const options = {
     credentialsProvider: { type: "async-credentials-provider", credentials },
@@ -18,14 +28,11 @@ export function connect(sharded = env.VALKEY_MODE === "Cluster") {
     socket: { ...socket, socketTimeout: 5000 },
     pingInterval: 2000,
   };
-  // Without minimizeConnections, it waits for ever for a lost pod that the cluster still lists.
   const client = sharded
-    ? createCluster({ rootNodes: [{ url: env.VALKEY_URL }], defaults: options, minimizeConnections: true })
+    ? createCluster({ rootNodes: [{ url: env.VALKEY_URL }], defaults: options })
     : createClient({ url: env.VALKEY_URL, ...options });
-  if (sharded) {
-    // It keeps a list of slots with gaps for ever, if it asks while the shards come back one by one. No option refreshes that list.
-    setInterval(() => client.isOpen && client._slots.rediscover().catch(() => {}), 5000).unref();
-  }
   // Without a listener, the first broken connection ends the process.
-  return client.on("error", (error) => console.error(error.message || error)).connect();
+  await client.on("error", (error) => console.error(error.message || error)).connect();
+  if (sharded) closeGaps(client);
+  return client;
 }

@@ -21,6 +21,6 @@ def connect(sharded: bool = env["VALKEY_MODE"] == "Cluster") -> redis.Redis | re
     if env["VALKEY_TLS"] == "true":
         options.update(ssl=True, ssl_ca_certs=env["VALKEY_CA"], ssl_check_hostname=True)
     if sharded:
-        # By default, the client replaces the Service's name with the pods that it finds, and is lost once they are gone.
+        # The client keeps the Service's name, which it needs with `addresses: Pod`.
         return redis.RedisCluster(dynamic_startup_nodes=False, **options)
     return redis.Redis(**options)

@@ -26,7 +26,6 @@ func connectValkeyGo() (valkey.Client, error) {
 		TLSConfig:         encrypted,
 		ConnWriteTimeout:  2 * time.Second,
 		ForceSingleClient: os.Getenv("VALKEY_MODE") != "Cluster",
-		ClusterOption:     valkey.ClusterOption{ShardsRefreshInterval: 5 * time.Second},
 		DisableCache:      true, // The cache needs the role client-cache.
 	})
 }

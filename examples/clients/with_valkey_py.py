@@ -21,7 +21,7 @@ def connect(sharded: bool = env["VALKEY_MODE"] == "Cluster") -> valkey.Valkey | 
     if env["VALKEY_TLS"] == "true":
         options.update(ssl=True, ssl_ca_certs=env["VALKEY_CA"], ssl_check_hostname=True)
     if sharded:
-        # By default, the client replaces the Service's name with the pods that it finds, and is lost once they are gone.
+        # The client keeps the Service's name, which it needs with `addresses: Pod`.
         # It also keeps a list of slots with gaps for ever, if it asks while the shards come back one by one.
         return valkey.ValkeyCluster(dynamic_startup_nodes=False, require_full_coverage=True, **options)
     return valkey.Valkey(**options)

@@ -12,7 +12,11 @@ const currentFiles = () => ({
 // Give the result to a Queue or a Worker as its option "connection".
 export function connect(more = {}) {
   const address = { host: env.VALKEY_HOST, port: Number(env.VALKEY_PORT) };
-  const client = new Redis({ ...address, ...timeouts, ...more, ...currentFiles(), maxRetriesPerRequest: null, retryStrategy: () => 500 });
-  client.duplicate = connect; // A worker waits for jobs on a duplicate, which must follow the files, too.
-  return client.on("reconnecting", () => Object.assign(client.options, currentFiles()));
+  return new Redis({
+    ...address, ...timeouts, ...more, ...currentFiles(), maxRetriesPerRequest: null,
+    retryStrategy() {
+      Object.assign(this, currentFiles()); // These are the connection's options, also in the duplicate on which a worker waits.
+      return 500;
+    },
+  });
 }

@@ -210,7 +210,7 @@ def send(pods, number):
             os.kill(pid, number)
 
 
-def apply_config(directive, cores=CORES, version="9.1.2", memory="256Mi"):
+def apply_config(directive, cores=CORES, version="9.1.2", memory="256Mi", cpu_limit=True):
     kubectl("apply", "-f", "-", stdin=f"""
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyImage
@@ -223,7 +223,7 @@ metadata: {{name: {NAMESPACE}}}
 spec:
   imageRef: {NAMESPACE}
   authentication: None
-  resources: {{cpu: {cores}, memory: {memory}}}
+  resources: {{cpu: {cores}, memory: {memory}{"" if cpu_limit else ", cpuLimit: None"}}}
   valkey: {{{directive}}}
 """)
 

@@ -1,4 +1,5 @@
-"""A sharded and a standalone cluster with TLS, a password and volumes, as applications see them, and the events that they go through."""
+"""Sharded and standalone clusters with a password and volumes, as applications see them, and the events that they go through."""
+import collections
 import contextlib
 import datetime
 import json
@@ -12,21 +13,15 @@ import time
 from collections.abc import Callable, Iterator
 
 from dead_node import killed, move_operator_off
-from ground import (
-    KUBECTL,
-    REPOSITORY,
-    Connection,
-    is_ready,
-    kubectl,
-    make_cluster,
-    objects,
-)
+from ground import KUBECTL, REPOSITORY, Connection, is_ready, kubectl, make_cluster
 from load import NAMESPACE, send
 from secured import issue
 
 KEYS = [f"app:{{{number}}}" for number in range(8)]
 LIMIT_SECONDS = 400
 ADMIN = f"{NAMESPACE}-admin"
+WITH_DEFAULTS = f"{NAMESPACE}-application"
+LOGIN_WITH_DEFAULTS = "bare:bare"
 LABEL = "valkey.gomomento.com/"
 
 
@@ -39,29 +34,32 @@ def own_roles() -> Iterator[None]:
     version = LABEL + "v1alpha1"
     apply("ValkeyRole", ADMIN, version, spec={"categories": [{"name": "all", "access": "allow"}]})
     apply("ValkeyRole", f"{NAMESPACE}-clock", version, spec={"commands": [{"name": "time", "access": "allow"}]})
+    shipped = kubectl("create", "--dry-run=client", "-f", f"{REPOSITORY}/deploy/catalog.yaml", "-o", 'jsonpath={.metadata.name} {.spec}{"\\n"}')
+    apply("ValkeyRole", WITH_DEFAULTS, version, spec=json.loads(dict(line.split(" ", 1) for line in shipped.splitlines())["application"]))
     try:
         yield
     finally:
-        kubectl("delete", "valkeyrole", ADMIN, f"{NAMESPACE}-clock")
+        kubectl("delete", "valkeyrole", ADMIN, f"{NAMESPACE}-clock", WITH_DEFAULTS)
 
 
 class Tenant:
     """One cluster. `folder` has the files that a kubelet would mount into an application's pod."""
 
-    def __init__(self, name: str, mode: str, tls: bool, folder: pathlib.Path):
+    def __init__(self, name: str, mode: str, tls: bool, folder: pathlib.Path, **more: str):
         self.name, self.mode, self.tls, self.folder = name, mode, tls, folder / name
         self.sharded = mode == "Cluster"
         self.links: dict[str, Connection] = {}
         self.owners: dict[str, str] = {}
         self.addresses: list[str] = []
+        self.variables: dict[str, str] = {}
         self.folder.mkdir()
         self.mount("username", "app")
         self.mount("password", "first")
-        apply("Secret", name, stringData={"first": "first", "second": "second", "admin": "admin"})
+        apply("Secret", name, stringData={"first": "first", "second": "second", "admin": "admin", "bare": "bare"})
         apply("PersistentVolumeClaim", f"{name}-backups", spec={"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "256Mi"}}})
         self.certify()
         make_cluster(NAMESPACE, name, NAMESPACE, 3 if self.sharded else 1, 1, mode=mode, acl=self.users("first"), storage={"size": "256Mi"},
-                     backup={"store": {"volume": {"claimName": f"{name}-backups"}}}, **({"tls": {"secretRef": f"{name}-tls"}} if tls else {}))
+                     backup={"store": {"volume": {"claimName": f"{name}-backups"}}}, **({"tls": {"secretRef": f"{name}-tls"}} if tls else {}), **more)
 
     def users(self, *passwords: str) -> list[dict]:
         def user(name: str, keys: tuple[str, ...], roles: list[str]) -> dict:
@@ -69,7 +67,9 @@ class Tenant:
                     "permissions": [{"roleRef": role, "keys": [{"pattern": "*"}], "channels": ["*"]} for role in roles]}
 
         of_queues = [] if self.sharded else ["lister", f"{NAMESPACE}-clock"]
-        return [user("app", passwords, ["writer", "cluster-client", *of_queues]), user("admin", ("admin",), [ADMIN])]
+        # Clients with their defaults have the rights of the user in the connection Secret.
+        return [user("app", passwords, ["writer", "cluster-client", *of_queues]), user("bare", ("bare",), [WITH_DEFAULTS]),
+                user("admin", ("admin",), [ADMIN])]
 
     def certify(self) -> None:
         """Fills the TLS Secret from a new CA."""
@@ -81,16 +81,17 @@ class Tenant:
         (self.folder / "next").write_text(text)
         (self.folder / "next").replace(self.folder / name)
 
-    def environment(self) -> dict[str, str]:
-        """Also brings the mounted CA up to date."""
+    def read_connection(self) -> None:
+        """Brings the variables and the mounted CA up to date."""
         data = json.loads(kubectl("-n", NAMESPACE, "get", "configmap", f"{self.name}-connection", "-o", "json"))["data"]
         if "ca.crt" in data:
             self.mount("ca.crt", data.pop("ca.crt"))
-        return data | {"VALKEY_CA": f"{self.folder}/ca.crt", "VALKEY_LOGIN": str(self.folder)}
+        self.variables = data | {"VALKEY_CA": f"{self.folder}/ca.crt", "VALKEY_LOGIN": str(self.folder)}
 
     def pods(self, **labels: str) -> list[dict]:
         wanted = {"app.kubernetes.io/instance": self.name, "app.kubernetes.io/name": "valkey"} | {LABEL + key: value for key, value in labels.items()}
-        return [pod for pod in objects(NAMESPACE, "pods") if wanted.items() <= pod["metadata"]["labels"].items()]
+        selector = ",".join(f"{key}={value}" for key, value in wanted.items())
+        return json.loads(kubectl("get", "--raw", f"/api/v1/namespaces/{NAMESPACE}/pods?labelSelector={selector}"))["items"]
 
     def patch(self, **spec: object) -> None:
         kubectl("-n", NAMESPACE, "patch", "valkeycluster", self.name, "--type=merge", "-p", json.dumps({"spec": spec}))
@@ -137,7 +138,7 @@ class Tenant:
         while not holds():
             if time.monotonic() > deadline:
                 sys.exit(f"{self.name} waited {LIMIT_SECONDS} s for {what}:\n{self.plugin('explain')}")
-            time.sleep(0.5)
+            time.sleep(1)
 
     def settle(self) -> None:
         self.await_("the state Active", self.is_active)
@@ -174,6 +175,9 @@ class Tenant:
         self.plugin("backup", name)
         self.plugin("restore", name, "--yes")
 
+    def delete(self) -> None:
+        kubectl("-n", NAMESPACE, "delete", "valkeycluster", self.name, "--wait=false")
+
     def change_password(self) -> None:
         """As the manual says: add the new password, give it to the applications, and remove the old one."""
         self.patch(acl=self.users("first", "second"))
@@ -185,7 +189,7 @@ class Tenant:
     def change_ca(self) -> None:
         """No open connection needs the new CA. So the applications' connections are closed afterwards, as any later event would do."""
         def trusted() -> str:
-            self.environment()
+            self.read_connection()
             return (self.folder / "ca.crt").read_text()
 
         if self.tls:
@@ -196,6 +200,19 @@ class Tenant:
             for pod in self.pods():
                 self.links.clear()
                 self.call_at(pod["status"]["podIP"], "CLIENT", "KILL", "USER", "app")
+
+
+def drain(tenants: list[Tenant]) -> None:
+    """Drains Kubernetes nodes, one after the other, until a primary of each cluster has had to move."""
+    while tenants:
+        nodes = {tenant: {pod["spec"]["nodeName"] for pod in tenant.pods(role="primary")} for tenant in tenants}
+        (node, _), = collections.Counter(node for of_tenant in nodes.values() for node in of_tenant).most_common(1)
+        names = ",".join(tenant.name for tenant in tenants)
+        try:
+            kubectl("drain", node, "--delete-emptydir-data", f"--pod-selector=app.kubernetes.io/instance in ({names})", f"--timeout={LIMIT_SECONDS}s")
+        finally:
+            kubectl("uncordon", node)
+        tenants = [tenant for tenant in tenants if node not in nodes[tenant]]
 
 
 @contextlib.contextmanager

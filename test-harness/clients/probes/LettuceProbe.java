@@ -1,3 +1,5 @@
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.sync.RedisClusterCommands;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
@@ -9,11 +11,15 @@ record LettuceProbe(
         implements Probe.Client {
 
     public static void main(String[] arguments) throws Exception {
-        if (System.getenv("VALKEY_MODE").equals("Cluster")) {
-            var client = WithLettuce.sharded();
+        if (Probe.SHARDED) {
+            var client = Probe.DEFAULTS
+                    .map(uri -> RedisClusterClient.create(uri.toString()))
+                    .orElseGet(WithLettuce::sharded);
             Probe.run(() -> new LettuceProbe(client.connect().sync(), client::connectPubSub));
         } else {
-            var client = WithLettuce.standalone();
+            var client = Probe.DEFAULTS
+                    .map(uri -> RedisClient.create(uri.toString()))
+                    .orElseGet(WithLettuce::standalone);
             Probe.run(() -> new LettuceProbe(client.connect().sync(), client::connectPubSub));
         }
     }

@@ -1,5 +1,11 @@
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 
@@ -7,35 +13,57 @@ import java.util.concurrent.locks.LockSupport;
 final class Probe {
     static final String LIST = System.getenv("PROBE_LIST");
     static final String CHANNEL = "app:news";
+    static final boolean SHARDED = System.getenv("VALKEY_MODE").equals("Cluster");
+    static final Optional<URI> DEFAULTS =
+            Optional.ofNullable(System.getenv("PROBE_URI")).map(URI::create);
 
     interface Client {
         void set(String key);
 
-        boolean pop();
+        boolean pop() throws InterruptedException;
 
         /** Returns when the subscription has begun, if the library renews it by itself. */
         void listen(Runnable heard) throws Exception;
     }
 
     static void run(Callable<Client> connect) throws Exception {
+        if (DEFAULTS.isPresent() && DEFAULTS.get().getScheme().equals("rediss")) {
+            trust(Path.of(System.getenv("SSL_CERT_FILE")));
+        }
         start("busy", connect, client -> {
             while (true) {
                 write("busy", client);
             }
         });
-        start("blocked", connect, client -> {
-            while (true) {
-                if (client.pop()) {
-                    System.out.println("ok blocked");
+        if (DEFAULTS.isEmpty()) {
+            start("blocked", connect, client -> {
+                while (true) {
+                    if (client.pop()) {
+                        System.out.println("ok blocked");
+                    }
                 }
-            }
-        });
-        start("subscribed", connect, client -> client.listen(() -> System.out.println("ok subscribed")));
+            });
+            start("subscribed", connect, client -> client.listen(() -> System.out.println("ok subscribed")));
+        }
         Client idle = succeed("idle", connect);
         var input = new BufferedReader(new InputStreamReader(System.in));
         while (input.readLine() != null) {
             succeed("idle", () -> write("idle", idle));
         }
+    }
+
+    /** Java has no variable for the default CAs. */
+    private static void trust(Path ca) throws Exception {
+        Path file = ca.resolveSibling(ProcessHandle.current().pid() + ".jks");
+        var roots = KeyStore.getInstance("JKS");
+        roots.load(null, null);
+        try (var in = Files.newInputStream(ca);
+                var out = Files.newOutputStream(file)) {
+            roots.setCertificateEntry(
+                    "root", CertificateFactory.getInstance("X.509").generateCertificate(in));
+            roots.store(out, new char[0]);
+        }
+        System.setProperty("javax.net.ssl.trustStore", file.toString());
     }
 
     private interface Use {
@@ -57,7 +85,7 @@ final class Probe {
             client.set("app:{" + number + "}");
         }
         System.out.println("ok " + way);
-        pause();
+        LockSupport.parkNanos(1_000_000_000);
         return true;
     }
 
@@ -67,12 +95,8 @@ final class Probe {
                 return deed.call();
             } catch (Exception e) {
                 System.out.println("error " + way + " " + e);
-                pause();
+                LockSupport.parkNanos(300_000_000);
             }
         }
-    }
-
-    private static void pause() {
-        LockSupport.parkNanos(300_000_000);
     }
 }

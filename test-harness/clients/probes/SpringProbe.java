@@ -1,3 +1,4 @@
+import java.net.URI;
 import java.time.Duration;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -12,19 +13,31 @@ record SpringProbe(StringRedisTemplate template) implements Probe.Client {
     static class Application {}
 
     public static void main(String[] arguments) throws Exception {
-        Class<?>[] sources = arguments[0].endsWith("properties")
+        Class<?>[] sources = arguments[0].endsWith("properties") || Probe.DEFAULTS.isPresent()
                 ? new Class<?>[] {Application.class}
                 : new Class<?>[] {Application.class, ValkeyConfiguration.class};
-        String[] quiet = {
-            "--spring.main.banner-mode=off",
-            "--logging.level.root=error",
-            "--spring.data.redis.repositories.enabled=false"
-        };
+        System.setProperty("spring.main.banner-mode", "off");
+        System.setProperty("logging.level.root", "error");
+        System.setProperty("spring.data.redis.repositories.enabled", "false");
+        Probe.DEFAULTS.ifPresent(SpringProbe::useOnly);
         Probe.run(() -> {
             synchronized (SpringProbe.class) {
-                return new SpringProbe(SpringApplication.run(sources, quiet).getBean(StringRedisTemplate.class));
+                return new SpringProbe(SpringApplication.run(sources, new String[0]).getBean(StringRedisTemplate.class));
             }
         });
+    }
+
+    private static void useOnly(URI uri) {
+        System.setProperty("spring.config.name", "none");
+        if (Probe.SHARDED) {
+            String[] login = uri.getUserInfo().split(":");
+            System.setProperty("spring.data.redis.cluster.nodes", uri.getHost() + ":" + uri.getPort());
+            System.setProperty("spring.data.redis.username", login[0]);
+            System.setProperty("spring.data.redis.password", login[1]);
+            System.setProperty("spring.data.redis.ssl.enabled", System.getenv("VALKEY_TLS"));
+        } else {
+            System.setProperty("spring.data.redis.url", uri.toString());
+        }
     }
 
     @Override

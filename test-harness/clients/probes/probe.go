@@ -20,6 +20,7 @@ const (
 var (
 	ctx  = context.Background()
 	list = os.Getenv("PROBE_LIST")
+	uri  = os.Getenv("PROBE_URI")
 )
 
 type client struct {
@@ -28,8 +29,33 @@ type client struct {
 	listen func(heard func()) error
 }
 
+func newGoRedis() (redis.UniversalClient, error) {
+	if uri == "" {
+		return connectGoRedis(), nil
+	}
+	if os.Getenv("VALKEY_MODE") == "Cluster" {
+		options, err := redis.ParseClusterURL(uri)
+		if err != nil {
+			return nil, err
+		}
+		return redis.NewClusterClient(options), nil
+	}
+	options, err := redis.ParseURL(uri)
+	if err != nil {
+		return nil, err
+	}
+	return redis.NewClient(options), nil
+}
+
+func newValkeyGo() (valkey.Client, error) {
+	if uri == "" {
+		return connectValkeyGo()
+	}
+	return valkey.NewClient(valkey.MustParseURL(uri))
+}
+
 func withGoRedis() (client, error) {
-	c := connectGoRedis()
+	c, err := newGoRedis()
 	return client{
 		set: func(key string) error { return c.Set(ctx, key, "x", 0).Err() },
 		pop: func() (bool, error) {
@@ -45,11 +71,11 @@ func withGoRedis() (client, error) {
 			}
 			return nil
 		},
-	}, nil
+	}, err
 }
 
 func withValkeyGo() (client, error) {
-	c, err := connectValkeyGo()
+	c, err := newValkeyGo()
 	return client{
 		set: func(key string) error { return c.Do(ctx, c.B().Set().Key(key).Value("x").Build()).Error() },
 		pop: func() (bool, error) {
@@ -90,20 +116,22 @@ func write(c client, ok func()) error {
 		}
 	}
 	ok()
-	time.Sleep(pause)
+	time.Sleep(time.Second)
 	return nil
 }
 
 func main() {
 	always := func() bool { return true }
 	go use("busy", always, write)
-	go use("subscribed", always, func(c client, ok func()) error { return c.listen(ok) })
-	go use("blocked", always, func(c client, ok func()) error {
-		found, err := c.pop()
-		if found && err == nil {
-			ok()
-		}
-		return err
-	})
+	if uri == "" {
+		go use("subscribed", always, func(c client, ok func()) error { return c.listen(ok) })
+		go use("blocked", always, func(c client, ok func()) error {
+			found, err := c.pop()
+			if found && err == nil {
+				ok()
+			}
+			return err
+		})
+	}
 	use("idle", bufio.NewScanner(os.Stdin).Scan, write)
 }

@@ -4,13 +4,15 @@ import importlib
 import sys
 from typing import Any
 
-from rounds import CHANNEL, KEYS, LIST, forever, say, when_woken
+from rounds import CHANNEL, KEYS, LIST, URI, forever, say, when_woken, with_defaults
 
 connect = importlib.import_module("with_" + sys.argv[1].replace("-", "_")).connect
 
 
 @functools.cache
 def client(way: str) -> Any:
+    if URI:
+        return with_defaults(sys.argv[1], URI)
     return connect(sharded=False) if way == "subscribed" else connect()
 
 
@@ -36,6 +38,7 @@ def listen() -> None:
 
 
 forever("busy", lambda: write("busy"))
-forever("blocked", pop, pause=0.01)
-forever("subscribed", listen)
+if not URI:
+    forever("blocked", pop, pause=0.01)
+    forever("subscribed", listen)
 when_woken(lambda: write("idle"))

@@ -52,7 +52,7 @@ def main(part: str) -> None:
     elif part == "idle":
         when_woken(lambda: enqueue(part, time.time()))
     while part == "busy":
-        attempt(part, lambda: enqueue(part, time.time()), pause=1)
+        attempt(part, lambda: enqueue(part, time.time()))
 
 
 if __name__ == "__main__":

@@ -46,7 +46,7 @@ class PagesTest {
     private static final Pattern BENCH = Pattern.compile("\\./dev bench ([a-z-]+)");
 
     private static final Pattern EXAMPLE =
-            Pattern.compile("(?:#|//) (examples/(?:clients|queues)/\\w+[.](?:py|m?js|go|java|properties))");
+            Pattern.compile("(?:#|//) (examples/(?:clients|queues)/\\w+[.](?:py|m?js|go|java|properties|php|rb))");
 
     static List<String> pages() {
         return Pages.all();

@@ -13,24 +13,35 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
-/** A busy valkey-py and an idle redis-py, with the blocks of the manual. Each is one process for as long as its cluster has its address. */
+/**
+ * A busy valkey-py and an idle redis-py with the blocks of the manual, and an idle redis-py with only the address, the login and the CA. Each
+ * is one process for as long as its cluster has its address.
+ */
 final class RealClients implements AutoCloseable {
 
     private static final int SHOWN_LINES = 5;
 
-    private record Client(String library, Process process, Path log) {}
+    private record Client(String name, Process process, Path log) {}
 
     private final Tenant tenant;
     private final List<Client> clients = new ArrayList<>();
     private Map<String, String> connection = Map.of();
     private int questions;
 
-    RealClients(Tenant tenant) {
+    /** The sharded cluster that an earlier release has created. It keeps {@code addresses: Pod}, which strands clients with defaults. */
+    private final Optional<String> withAddressesOfPods;
+
+    RealClients(Tenant tenant, Day first) {
         this.tenant = tenant;
+        this.withAddressesOfPods =
+                first.operation() == Operation.UPGRADE_OPERATOR && !first.before().has(Feature.STANDALONE)
+                        ? Optional.of(tenant.cluster().name())
+                        : Optional.empty();
     }
 
-    /** Requires that both reach every shard. Call it while the cluster is well. */
+    /** Requires that all reach every shard. Call it while the cluster is well. */
     void work() {
         // The servers of such a cluster name themselves by a domain that only clients outside of Kubernetes can
         // resolve.
@@ -53,6 +64,9 @@ final class RealClients implements AutoCloseable {
                 connection = now;
                 start("valkey-py", "busy");
                 start("redis-py", "idle");
+                if (!withAddressesOfPods.equals(Optional.of(tenant.cluster().name()))) {
+                    start("redis-py", "defaults");
+                }
             }
             questions++;
             for (Client client : clients) {
@@ -91,7 +105,7 @@ final class RealClients implements AutoCloseable {
                         "PYTHONPATH",
                                 System.getenv("VALKEY_OPERATOR_IT_PYTHON_CLIENTS") + ":"
                                         + root.resolve("examples/clients")));
-        clients.add(new Client(library, builder.start(), folder.resolve("log")));
+        clients.add(new Client(library + " (" + way + ")", builder.start(), folder.resolve("log")));
     }
 
     private void ask(Client client) throws IOException {
@@ -99,14 +113,14 @@ final class RealClients implements AutoCloseable {
             client.process().getOutputStream().write("\n".getBytes(StandardCharsets.UTF_8));
             client.process().getOutputStream().flush();
         }
-        Patience.untilNone(Checks.LIMIT, "CLIENT: " + client.library() + " to reach every shard", () -> {
+        Patience.untilNone(Checks.LIMIT, "CLIENT: " + client.name() + " to reach every shard", () -> {
             List<String> lines = printed(client);
             if (lines.stream().filter("ok"::equals).count() >= questions) {
                 return List.of();
             }
             String last = "it has printed " + lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size());
             if (!client.process().isAlive()) {
-                throw new ScenarioFailure("CLIENT: " + client.library() + " has ended; " + last);
+                throw new ScenarioFailure("CLIENT: " + client.name() + " has ended; " + last);
             }
             return List.of(last);
         });

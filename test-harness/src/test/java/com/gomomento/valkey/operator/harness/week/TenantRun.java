@@ -40,7 +40,7 @@ final class TenantRun implements AutoCloseable {
     TenantRun(Tenant tenant, Day first) {
         this.tenant = tenant;
         this.application = new Application(tenant::router, first.before().has(Feature.MODULES), first.pick());
-        this.clients = new RealClients(tenant);
+        this.clients = new RealClients(tenant, first);
         this.checks = new Checks(
                 tenant,
                 application,

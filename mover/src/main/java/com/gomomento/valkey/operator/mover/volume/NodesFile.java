@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The text of {@code nodes.conf}: a line as in {@code CLUSTER NODES} for each node, and a last line with the epochs. */
 final class NodesFile {
@@ -104,15 +105,18 @@ final class NodesFile {
                 .toString();
     }
 
-    /** The server fills in its own address, and draws a shard id for a node that has none. */
+    /**
+     * The server fills in its own address. It lists a node without a shard id in {@code CLUSTER SHARDS} only once gossip has brought one, and
+     * no gossip brings its own. So its node id stands in for that.
+     */
     private void line(StringBuilder text, NodeId id, String flags, long epoch, SlotSet slots) {
         text.append(id).append(" :0@0,");
         List<String> old = lines.getOrDefault(id.value(), List.of());
-        for (String field : (old.size() >= NodeLine.FIXED_FIELDS ? old.get(ADDRESS) : "").split(",", -1)) {
-            if (field.startsWith(SHARD_ID) && isId(field.substring(SHARD_ID.length()))) {
-                text.append(',').append(field);
-            }
-        }
+        Stream.of((old.size() >= NodeLine.FIXED_FIELDS ? old.get(ADDRESS) : "").split(",", -1))
+                .filter(field -> field.startsWith(SHARD_ID) && isId(field.substring(SHARD_ID.length())))
+                .findFirst()
+                .or(() -> flags.equals(ABSENT) ? Optional.empty() : Optional.of(SHARD_ID + id))
+                .ifPresent(field -> text.append(',').append(field));
         text.append(' ').append(flags).append(" - 0 0 ").append(epoch);
         text.append(flags.equals(ABSENT) ? " disconnected" : " connected");
         for (SlotRange range : slots.ranges()) {

@@ -158,7 +158,11 @@ class PrepareTest {
                         "vars currentEpoch 21 lastVoteEpoch 0");
         assertThat(disk.prepare(disk.start("e".repeat(40), List.of(), SlotSet.EMPTY), ClusterMode.CLUSTER))
                 .isZero();
-        assertThat(disk.text("nodes.conf")).doesNotContain("shard-id");
+        // Without a shard id, the server would be missing from its own CLUSTER SHARDS, by which redis-rb finds the
+        // slots.
+        assertThat(disk.text("nodes.conf"))
+                .startsWith("e".repeat(40) + " :0@0,,shard-id=" + "e".repeat(40) + " myself,master ")
+                .containsOnlyOnce("shard-id");
     }
 
     @Test

@@ -47,10 +47,14 @@ final class WithLettuce {
     }
 
     static RedisClusterClient sharded() {
+        var refresh = ClusterTopologyRefreshOptions.builder()
+                .enablePeriodicRefresh(SECOND.multipliedBy(5))
+                .build();
         var client = RedisClusterClient.create(RESOURCES, uri());
         client.setOptions(ClusterClientOptions.builder()
                 .socketOptions(SOCKET)
                 .sslOptions(SSL)
+                .topologyRefreshOptions(refresh)
                 .build());
         return client;
     }

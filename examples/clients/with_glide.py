@@ -30,7 +30,8 @@ class Valkey:
         old = self.client if self.files else None
         if env["VALKEY_MODE"] == "Cluster":
             self.client = await glide.GlideClusterClient.create(glide.GlideClusterClientConfiguration(
-                advanced_config=glide.AdvancedGlideClusterClientConfiguration(**advanced), **options))
+                advanced_config=glide.AdvancedGlideClusterClientConfiguration(refresh_topology_from_initial_nodes=True, **advanced),
+                periodic_checks=glide.PeriodicChecksManualInterval(5), **options))
         else:
             self.client = await glide.GlideClient.create(glide.GlideClientConfiguration(
                 advanced_config=glide.AdvancedGlideClientConfiguration(**advanced), **options))

@@ -35,10 +35,10 @@ final class RealClients implements AutoCloseable {
 
     RealClients(Tenant tenant, Day first) {
         this.tenant = tenant;
-        this.withAddressesOfPods =
-                first.operation() == Operation.UPGRADE_OPERATOR && !first.before().has(Feature.STANDALONE)
-                        ? Optional.of(tenant.cluster().name())
-                        : Optional.empty();
+        this.withAddressesOfPods = first.operation() == Operation.UPGRADE_OPERATOR
+                        && !first.before().has(Feature.STANDALONE)
+                ? Optional.of(tenant.cluster().name())
+                : Optional.empty();
     }
 
     /** Requires that all reach every shard. Call it while the cluster is well. */

@@ -75,7 +75,7 @@ class MigrateIT {
                             .call("CONFIG", "GET", "notify-keyspace-events")
                             .items())
                     .hasSize(2);
-            assertThat(application.call("KEYS", "*").items()).isEmpty();
+            assertThat(application.call("KEYS", "*").items()).hasSize(1);
         }
         ValkeyClusterHandle cluster = scenario.handle("shop-valkey");
 

@@ -47,10 +47,13 @@ class GitOpsIT {
         cluster.awaitInvalid("other-key", LIMIT);
         scenario.secret("login", Map.of("password", "delivered-late"));
         cluster.awaitInvalid("certificate", LIMIT);
-        String host = "shop." + scenario.namespace() + ".svc.cluster.local";
+        String domain = scenario.namespace() + ".svc.cluster.local";
+        String names = Authority.extensions("shop." + domain, "shop-primary." + domain, "shop-replicas." + domain);
         scenario.secret(
                 "certificate",
-                Authority.root(folder).issue(host, Duration.ofDays(90)).data(""));
+                Authority.root(folder)
+                        .issue("valkey", Authority.P256, names, Duration.ZERO, Duration.ofDays(90))
+                        .data(""));
         cluster.awaitMessage("serviceaccount", LIMIT);
         scenario.bench().kubectl().run("-n", scenario.namespace(), "create", "serviceaccount", "late");
         cluster.awaitState("Active", LIMIT);

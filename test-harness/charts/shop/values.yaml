@@ -7,3 +7,4 @@ valkey:
   passwordSecret: shop-valkey-password
   podAnnotations: {}
   podLabels:
+  tolerations: []

@@ -13,3 +13,5 @@ spec:
     secret: {name: {{ .Release.Name }}-valkey}
   podAnnotations: {{- toYaml .Values.valkey.podAnnotations | nindent 4 }}
   podLabels: {{- toYaml .Values.valkey.podLabels | nindent 4 }}
+  placement:
+    tolerations: {{- toYaml .Values.valkey.tolerations | nindent 6 }}

@@ -110,7 +110,8 @@ class ApplicationChartIT {
                     CHART,
                     "--reuse-values",
                     "--rollback-on-failure",
-                    "--set=valkey.podAnnotations.release=two");
+                    "--set=valkey.podAnnotations.release=two",
+                    "--set=valkey.tolerations[0].key=shop,valkey.tolerations[0].operator=Exists");
             count = shop.servesBeyond(count);
 
             shop.replacingPods("rollback", "shop", "1");

@@ -105,7 +105,8 @@ public final class StableAddresses {
     public static Map<StableAddress, Holding> holdings(Situation situation) {
         Map<StableAddress, Holding> next = new HashMap<>();
         for (ClientObject.Address service : seen(situation).addresses()) {
-            Optional<Member> holder = service.holder().map(pod -> situation.members().get(pod));
+            Optional<Member> holder =
+                    service.holder().map(pod -> situation.members().get(pod));
             Holding before = holding(service.address(), holder.map(Member::name), situation);
             Optional<Instant> answers =
                     before.answersSince().or(() -> holder.filter(Member::live).map(_ -> situation.now()));

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.sim.check;
 
 import com.gomomento.valkey.operator.core.model.External;
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.ClientObjects;
@@ -85,7 +86,7 @@ final class AnnouncedPorts extends Invariant {
                     Map<String, String> told = process.server().directives();
                     List<String> wanted = external.map(open -> List.of(
                                     "hostname", process.pod().name() + "." + open.domain(), portOf(process, objects)))
-                            .orElseGet(() -> List.of("ip", process.server().hostname(), "0"));
+                            .orElseGet(() -> inside(process, objects));
                     return !wanted.equals(List.of(
                             told.getOrDefault(TYPE, ""),
                             told.getOrDefault("cluster-announce-hostname", ""),
@@ -94,6 +95,19 @@ final class AnnouncedPorts extends Invariant {
                 .findFirst()
                 .map(process -> process + " announces what does not lead to it: "
                         + process.server().directives());
+    }
+
+    /** Once a server announces a stable address, all send clients to names. */
+    private static List<String> inside(Roster.Instance process, ClientObjects objects) {
+        boolean stable = objects.addresses().stream().anyMatch(ClientObject.Address::held);
+        String ofPod = process.server().hostname();
+        // The name of a pod is POD.CLUSTER.NAMESPACE.svc.DOMAIN, and that of a Service is
+        // CLUSTER-SUFFIX.NAMESPACE.svc.DOMAIN.
+        String[] labels = ofPod.split("\\.", 3);
+        String name = objects.heldBy(new NodeName(process.pod().name()), process.shard())
+                .map(address -> labels[1] + "-" + address.suffix() + "." + labels[2])
+                .orElse(ofPod);
+        return List.of(stable ? "hostname" : "ip", name, "0");
     }
 
     private static String portOf(Roster.Instance process, ClientObjects objects) {

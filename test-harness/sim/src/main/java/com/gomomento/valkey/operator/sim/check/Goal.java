@@ -140,7 +140,8 @@ public final class Goal {
                 .or(() -> records(pods, nodes))
                 .or(() -> cluster.cluster().spec().reach().isStandalone()
                         ? StandaloneGoal.ofServices(truth, cluster)
-                        : AnnouncedPorts.gap(truth, cluster));
+                        : AnnouncedPorts.gap(truth, cluster))
+                .or(() -> AddressGoal.gap(truth, cluster));
     }
 
     private List<Stored> members(Stored cluster) {

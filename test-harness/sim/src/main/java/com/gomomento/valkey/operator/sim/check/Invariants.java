@@ -20,12 +20,14 @@ public final class Invariants implements WriteListener {
 
     private final LastCopy lastCopy;
     private final ReplacementFirst replacementFirst;
+    private final AddressesLead addresses;
     private final List<Invariant> all = new ArrayList<>();
 
     /** Checks the world that {@code truth} shows. {@code alone} is false if several operators act without a Lease. They may flood the API server. */
     public Invariants(Truth truth, boolean alone) {
         this.lastCopy = new LastCopy(truth);
         this.replacementFirst = new ReplacementFirst(truth);
+        this.addresses = new AddressesLead(truth);
         Collections.addAll(
                 all,
                 new Claim(truth),
@@ -52,6 +54,7 @@ public final class Invariants implements WriteListener {
                 new NewerData(truth),
                 new ClosedToStrangers(truth),
                 new AnnouncedPorts(truth),
+                addresses,
                 new KnownTransitions(truth));
         if (alone) {
             all.add(new NoWriteStorm(truth));
@@ -66,6 +69,11 @@ public final class Invariants implements WriteListener {
     /** Returns the invariant that also hears which writes clients got acknowledged. */
     public LastCopy lastCopy() {
         return lastCopy;
+    }
+
+    /** Returns the invariant that remembers which stable addresses clients were told. */
+    public AddressesLead addresses() {
+        return addresses;
     }
 
     /** Leaves to S29 the replicas that are behind a volume. */

@@ -54,6 +54,7 @@ public final class ApiServer {
 
     private final ReaderImage readerImage = new ReaderImage();
     private final Admission admission = new Admission(this);
+    private final AddressQuota addressQuota = new AddressQuota(this);
 
     /**
      * One entry in the history of a kind.
@@ -204,6 +205,11 @@ public final class ApiServer {
         quota.tighten();
     }
 
+    /** Returns the quota of Services. At first it has no limit. */
+    public AddressQuota addressQuota() {
+        return addressQuota;
+    }
+
     /** Puts the Kubernetes nodes into up to {@code count} zones, over which the pods of each shard must then be spread. */
     public void divideIntoZones(List<String> machines, int count) {
         zones.divide(machines, count, ZoneSpread.REQUIRED);
@@ -261,6 +267,9 @@ public final class ApiServer {
         Stored there = objects.get(key);
         if (there != null) {
             return new Reply.AlreadyExists(key + " already exists");
+        }
+        if (addressQuota.refuses(content)) {
+            return new Reply.Forbidden("exceeded quota: services");
         }
         uids++;
         versions++;

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.declare.Authentication;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Overrides;
 import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.model.PodIds;
 import java.util.Optional;
 
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param chart what is left of the chart from which {@code spec.bootstrap} takes the data
  * @param manifest all of the ValkeyCluster, if it was read from YAML
  * @param authentication {@code spec.authentication}
+ * @param addresses {@code spec.addresses}
  */
 public record OwnFields(
         Optional<String> defaultConfig,
@@ -27,9 +29,10 @@ public record OwnFields(
         Optional<PodIds> ids,
         Chart chart,
         Optional<ClusterDeclaration> manifest,
-        Optional<Authentication> authentication) {
+        Optional<Authentication> authentication,
+        Optional<Addresses> addresses) {
 
-    /** Creates the fields of a cluster that was not read from YAML. */
+    /** Creates the fields of a cluster that was not read from YAML. It has {@code addresses: Pod}. */
     public OwnFields(
             Optional<String> defaultConfig,
             Overrides overrides,
@@ -37,10 +40,19 @@ public record OwnFields(
             boolean managedBudget,
             Optional<PodIds> ids,
             Chart chart) {
-        this(defaultConfig, overrides, password, managedBudget, ids, chart, Optional.empty(), Optional.empty());
+        this(
+                defaultConfig,
+                overrides,
+                password,
+                managedBudget,
+                ids,
+                chart,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(Addresses.POD));
     }
 
-    /** The cluster has none of these fields. */
+    /** The cluster has none of these fields but {@code addresses: Pod}. */
     public static final OwnFields NONE =
             new OwnFields(Optional.empty(), Overrides.NONE, Optional.empty(), true, Optional.empty(), Chart.GONE);
 
@@ -58,34 +70,60 @@ public record OwnFields(
 
     /** Returns a copy with other overrides. */
     public OwnFields with(Overrides other) {
-        return new OwnFields(defaultConfig, other, password, managedBudget, ids, chart, manifest, authentication);
+        return new OwnFields(
+                defaultConfig, other, password, managedBudget, ids, chart, manifest, authentication, addresses);
     }
 
     /** Returns a copy with another {@code spec.password}, and without {@code spec.authentication}. */
     public OwnFields with(Password other) {
         return new OwnFields(
-                defaultConfig, overrides, Optional.of(other), managedBudget, ids, chart, manifest, Optional.empty());
+                defaultConfig,
+                overrides,
+                Optional.of(other),
+                managedBudget,
+                ids,
+                chart,
+                manifest,
+                Optional.empty(),
+                addresses);
     }
 
     /** Returns a copy without {@code spec.password}, and with this {@code spec.authentication}. */
     public OwnFields withoutPassword(Optional<Authentication> other) {
-        return new OwnFields(defaultConfig, overrides, Optional.empty(), managedBudget, ids, chart, manifest, other);
+        return new OwnFields(
+                defaultConfig, overrides, Optional.empty(), managedBudget, ids, chart, manifest, other, addresses);
     }
 
     /** Returns a copy with another {@code spec.securityContext}. */
     public OwnFields with(PodIds other) {
         return new OwnFields(
-                defaultConfig, overrides, password, managedBudget, Optional.of(other), chart, manifest, authentication);
+                defaultConfig,
+                overrides,
+                password,
+                managedBudget,
+                Optional.of(other),
+                chart,
+                manifest,
+                authentication,
+                addresses);
     }
 
     /** Returns a copy beside another chart. */
     public OwnFields with(Chart other) {
-        return new OwnFields(defaultConfig, overrides, password, managedBudget, ids, other, manifest, authentication);
+        return new OwnFields(
+                defaultConfig, overrides, password, managedBudget, ids, other, manifest, authentication, addresses);
     }
 
     /** Returns a copy with or without a PodDisruptionBudget. */
     public OwnFields withBudget(boolean managed) {
-        return new OwnFields(defaultConfig, overrides, password, managed, ids, chart, manifest, authentication);
+        return new OwnFields(
+                defaultConfig, overrides, password, managed, ids, chart, manifest, authentication, addresses);
+    }
+
+    /** Returns a copy with another {@code spec.addresses}. */
+    public OwnFields withAddresses(Optional<Addresses> other) {
+        return new OwnFields(
+                defaultConfig, overrides, password, managedBudget, ids, chart, manifest, authentication, other);
     }
 
     ClusterDeclaration addTo(ClusterDeclaration cluster) {

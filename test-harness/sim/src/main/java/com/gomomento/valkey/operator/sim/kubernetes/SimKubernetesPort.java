@@ -284,6 +284,7 @@ public final class SimKubernetesPort implements KubernetesPort {
                 Stream.of(Kind.SERVICE, Kind.CONFIG_MAP).flatMap(kind -> mirror.ownedBy(kind, uid).stream()));
         // Other worlds do without the ConfigMap for applications, which would only make each of them longer.
         if (!cluster.cluster().spec().reach().equals(Reach.DEFAULT)
+                || !cluster.cluster().spec().data().own().addresses().equals(Optional.of(Addresses.POD))
                 || !forClients.byKey().isEmpty()) {
             view = view.withClientObjects(forClients);
         }
@@ -377,7 +378,6 @@ public final class SimKubernetesPort implements KubernetesPort {
                 .failover(manifest.failover())
                 .authentication(manifest.authentication())
                 .managedNetworkPolicy(manifest.managedNetworkPolicy())
-                .addresses(manifest.addresses())
                 .build();
     }
 
@@ -397,7 +397,7 @@ public final class SimKubernetesPort implements KubernetesPort {
                 .podAnnotations(content.spec().podAnnotations())
                 .paused(content.spec().paused())
                 .reach(content.spec().reach())
-                .addresses(Optional.of(Addresses.POD))
+                .addresses(content.spec().data().own().addresses())
                 .build();
         ClusterDeclaration declaration = content.spec()
                 .data()

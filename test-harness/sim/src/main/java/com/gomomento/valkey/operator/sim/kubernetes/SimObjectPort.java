@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DefaultConfig;
 import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.load.Scale;
+import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ClusterState;
@@ -86,7 +87,7 @@ final class SimObjectPort implements ObjectPort {
         Map<String, String> requests = new TreeMap<>(present.declaration().requests());
         restores.note(cluster).ifPresent(text -> requests.put(ClusterNote.ANNOTATION, text));
         restores.choice(cluster).ifPresent(name -> requests.put(DefaultConfig.CHOICE, name));
-        for (String name : List.of(Markers.NO_HEADLESS_SERVICE, Password.IMPLIED, BusPolicy.MANAGED)) {
+        for (String name : List.of(Markers.NO_HEADLESS_SERVICE, Password.IMPLIED, BusPolicy.MANAGED, Addresses.NOTE)) {
             restores.annotation(cluster, name).ifPresent(text -> requests.put(name, text));
         }
         ClusterDeclaration declaration = present.declaration().withAuthentication(restores.authentication(cluster));

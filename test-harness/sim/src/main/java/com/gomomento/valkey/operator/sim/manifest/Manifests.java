@@ -212,7 +212,8 @@ public final class Manifests {
                 cluster.podOptions().ids(),
                 OwnFields.Chart.GONE,
                 Optional.of(cluster),
-                cluster.authentication());
+                cluster.authentication(),
+                cluster.addresses());
         Content.Spec spec = new Content.Spec(
                 defaultConfig.orElse(cluster.configRef()),
                 cluster.shards(),

@@ -155,6 +155,7 @@ public final class Course {
             pass(LOOK_EVERY_MILLIS);
             Optional<String> gap = goal.firstGap()
                     .or(() -> UsersInForce.firstGap(world.truth()))
+                    .or(world.invariants().addresses()::firstGap)
                     .or(() -> LimitedClients.firstGap(world.truth()))
                     .or(() -> world.volumes().flatMap(Volumes::firstGap))
                     .or(() -> world.backups().flatMap(Backups::firstGap));
@@ -203,9 +204,10 @@ public final class Course {
         long joined = Math.max(lastJoinMillis, world.machines().reopenedMillis().orElse(lastJoinMillis));
         boolean mayMove =
                 joined > since - HEARTBEAT_MILLIS || !podsThatFailedToMove().containsAll(toBeMoved);
-        if (world.effectiveWrites() != writes && mayMove) {
+        if (world.effectiveWrites() != writes
+                && (mayMove || world.invariants().addresses().wereTriedAgainSince(since))) {
             // Pods move apart when a Kubernetes node has replaced a dead one, and when the pause after a failed try is
-            // over.
+            // over. A cluster that has given its stable addresses up tries them again after ten minutes.
             settle(since + QUIET_MILLIS);
             stayQuiet();
             return;

@@ -149,7 +149,8 @@ final class OneObjectUsers {
                 : first;
     }
 
-    private void sometime(Dice dice, BiConsumer<ClusterKey, Dice> change) {
+    /** Plans a change of one cluster for some time before the faults end. */
+    void sometime(Dice dice, BiConsumer<ClusterKey, Dice> change) {
         ClusterKey cluster = dice.pick(world.scenario().clusters()).key();
         Dice own = dice.split();
         world.timeline()
@@ -245,7 +246,8 @@ final class OneObjectUsers {
         world.api().delete(secret, 0);
     }
 
-    private void edit(ClusterKey cluster, String what, UnaryOperator<OwnFields> how) {
+    /** Changes the fields of a cluster, also for the time when it is created again. */
+    void edit(ClusterKey cluster, String what, UnaryOperator<OwnFields> how) {
         OwnFields own = how.apply(asked.getOrDefault(cluster, OwnFields.NONE));
         asked.put(cluster, own);
         world.trace().tell("user", what + " " + cluster.name());

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.world;
 
+import com.gomomento.valkey.operator.sim.Dice;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -43,11 +44,35 @@ public enum Trait {
     /** Servers have limits for their clients, which leak connections and run endless scripts. In other worlds, servers don't know those directives. */
     RUDE_CLIENTS,
     /** Sharded clusters have load, and users turn either policy of autoscaling on and off. In other worlds, operators take no samples. */
-    AUTOSCALING;
+    AUTOSCALING,
+    /** Clusters begin without {@code spec.addresses}. In other worlds, they have {@code Pod}, and the next five traits do nothing. */
+    ADDRESSES,
+    /** Clusters begin with {@code addresses: Pod}, until users drop the field or write {@code Stable}. */
+    POD_ADDRESSES_FIRST,
+    /** Users write and drop {@code spec.addresses} at any time. */
+    ADDRESSES_CHANGE,
+    /** From the start, a quota has room for only some of the stable addresses. It is no fault, and stays. */
+    FEW_SERVICES,
+    /** Other Services fill the quota while the clusters run. It is no fault, and may stay. */
+    SERVICES_FILL,
+    /** Somebody deletes the Service of a stable address. */
+    ADDRESS_DELETED;
 
     /** The traits that every kind of world takes from its seed. */
-    static final Set<Trait> OF_SEED =
-            Set.of(LEASE, CLOCKS_DRIFT, ONE_OBJECT, REPLICAS_LAG, MIRROR_POLICY, SHORT_MANIFEST, RUDE_CLIENTS);
+    static final Set<Trait> OF_SEED = Set.of(
+            LEASE,
+            CLOCKS_DRIFT,
+            ONE_OBJECT,
+            REPLICAS_LAG,
+            MIRROR_POLICY,
+            SHORT_MANIFEST,
+            RUDE_CLIENTS,
+            ADDRESSES,
+            POD_ADDRESSES_FIRST,
+            ADDRESSES_CHANGE,
+            FEW_SERVICES,
+            SERVICES_FILL,
+            ADDRESS_DELETED);
 
     /** Returns the traits of a scenario that names none. The ranges keep each seed the world that it was when a trait was added. */
     static Set<Trait> of(long seed) {
@@ -93,6 +118,22 @@ public enum Trait {
         }
         if (seed >= 10_600_000 && seed % 23 < 11) {
             traits.add(RUDE_CLIENTS);
+        }
+        if (seed >= 11_100_000) {
+            traits.addAll(ofAddresses(new Dice(seed ^ 0xadd7).split()));
+        }
+        return traits;
+    }
+
+    private static Set<Trait> ofAddresses(Dice dice) {
+        Set<Trait> traits = EnumSet.noneOf(Trait.class);
+        if (dice.chance(850)) {
+            traits.add(ADDRESSES);
+            for (Trait trait : EnumSet.range(POD_ADDRESSES_FIRST, ADDRESS_DELETED)) {
+                if (dice.chance(trait == FEW_SERVICES ? 120 : 250)) {
+                    traits.add(trait);
+                }
+            }
         }
         return traits;
     }

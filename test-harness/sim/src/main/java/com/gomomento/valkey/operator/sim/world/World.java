@@ -95,7 +95,10 @@ final class World {
         if (scenario.has(Trait.WAIT_FOR_KUBERNETES)) {
             api.failover(new FailoverPolicy(FailoverPolicy.OnNodeLoss.WAIT_FOR_KUBERNETES, Optional.empty()));
         }
-        if (scenario.has(Trait.NOTES) || scenario.has(Trait.ONE_OBJECT) || scenario.has(Trait.SHORT_MANIFEST)) {
+        if (scenario.has(Trait.NOTES)
+                || scenario.has(Trait.ADDRESSES)
+                || scenario.has(Trait.ONE_OBJECT)
+                || scenario.has(Trait.SHORT_MANIFEST)) {
             api.installRestores();
         }
         if (scenario.has(Trait.SHORT_MANIFEST)) {
@@ -270,6 +273,7 @@ final class World {
         }
         backups.ifPresent(present -> present.users().begin());
         owners.begin();
+        new AddressUsers(this).begin();
         new RudeClients(this).begin();
         loads.ifPresent(Loads::begin);
         if (scenario.has(Trait.MIRROR_POLICY)) {

@@ -59,6 +59,7 @@ public record HistoricalBug(
         bugs.addAll(ofClients());
         bugs.addAll(ofBackups());
         bugs.addAll(VolumeBugs.all());
+        bugs.addAll(AddressBugs.all());
         return bugs;
     }
 

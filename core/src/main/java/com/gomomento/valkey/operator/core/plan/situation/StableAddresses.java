@@ -89,6 +89,13 @@ public final class StableAddresses {
 
     /** Returns what a live member lacks to take clients over from another, which redirects them to the name that it knows. */
     static Optional<WaitsUntil> obstacle(LiveMember taker, LiveMember giver, Situation situation) {
+        Optional<StableAddress> announced = in(taker.self(), situation);
+        // Somebody may have deleted the Service. Clients are sent to a name whether the giver has one or not.
+        if (announced.isPresent()
+                && (!announced.equals(seen(situation).heldBy(taker.name(), taker.shard()))
+                        || notYetRouted(taker, situation).isPresent())) {
+            return announced.map(address -> reached(taker, address, situation));
+        }
         if (in(giver.self(), situation).isEmpty()) {
             return Optional.empty();
         }
@@ -97,8 +104,12 @@ public final class StableAddresses {
                 .filter(address -> notYetRouted(taker, situation).isPresent()
                         || (!known.equals(Optional.of(address))
                                 && situation.isRecent(answers(address, taker, situation), ANNOUNCING)))
-                .map(address -> new WaitsUntil("clients reach pod " + taker.name() + " through the Service "
-                        + address.of(situation.metadata().key())));
+                .map(address -> reached(taker, address, situation));
+    }
+
+    private static WaitsUntil reached(Member member, StableAddress address, Situation situation) {
+        return new WaitsUntil("clients reach pod " + member.name() + " through the Service "
+                + address.of(situation.metadata().key()));
     }
 
     /** Returns the next entries of {@link #HOLDINGS}. */

@@ -104,14 +104,20 @@ public final class FirstChoices {
     private void noteAddresses() {
         ClusterDeclaration owner = cluster.declaration();
         boolean noted = owner.requests().containsKey(Addresses.NOTE);
+        ObjectAction note = mark("that it has stable addresses", Addresses.NOTE, Optional.of("true"));
+        // Pods start although this write has failed. They must not make a new cluster look like one that has always
+        // run.
+        boolean chosen = noted || ledger.refusals().containsKey(note.key());
         boolean stable = !owner.reach().isStandalone()
                 && cluster.view().details().clientObjects().isPresent()
-                && owner.addresses().map(Addresses.STABLE::equals).orElseGet(() -> noted || mayBeginStable());
-        if (stable != noted) {
-            annotate(mark(
-                    "whether it has stable addresses",
-                    Addresses.NOTE,
-                    stable ? Optional.of("true") : Optional.empty()));
+                && owner.addresses().map(Addresses.STABLE::equals).orElseGet(() -> chosen || mayBeginStable());
+        if (stable && !noted) {
+            annotate(note);
+        } else if (!stable && chosen) {
+            ledger = Refusals.noteIn(ledger, Map.of(note.key(), new ActionResult.AlreadyDone()), now);
+            if (noted) {
+                annotate(mark("that it has no stable addresses", Addresses.NOTE, Optional.empty()));
+            }
         }
     }
 

@@ -77,7 +77,7 @@ final class Routes {
             } else {
                 selections.merge(
                         object.key(),
-                        new Selection(service.pod().filter(_ -> !service.closed()), now),
+                        new Selection(service.closed() ? Optional.empty() : service.pod(), now),
                         (old, next) -> old.pod().equals(next.pod()) ? old : next);
             }
         });

@@ -289,7 +289,8 @@ class EarlierChart(unittest.TestCase):
 
     @staticmethod
     def effect(rendered: dict[str, Tree]) -> Tree:
-        rendered = {key: item for key, item in rendered.items() if not key.endswith("/valkey-operator-lease")}
+        newer = ("/valkey-operator-lease", "/valkey-service-binding")  # The earlier chart has no such roles.
+        rendered = {key: item for key, item in rendered.items() if not key.endswith(newer)}
         spec = pod(rendered)["spec"]
         settings = rendered["ConfigMap/valkey-operator-config"]["data"]
         return {"selector": rendered["Deployment/valkey-operator"]["spec"]["selector"], "secrets": spec.get("imagePullSecrets") or [],

@@ -1,6 +1,5 @@
 """What the benchmarks on a real Kubernetes share: kubectl, a place of their own, and connections to servers."""
 import collections
-import ctypes
 import json
 import os
 import socket
@@ -14,10 +13,9 @@ KUBECTL = [os.path.join(os.environ["VALKEY_OPERATOR_IT_BIN_DIR"], "kubectl"),
            "--kubeconfig", os.environ["VALKEY_OPERATOR_IT_KUBECONFIG"]]
 REPOSITORY = os.environ["VALKEY_OPERATOR_IT_REPOSITORY"]
 # ./dev gives a program the cluster's DNS only if it is called from outside of the cluster's network.
-OUTSIDE = f"/proc/{os.getpid()}/fd/{os.open('/proc/self/ns/net', os.O_RDONLY)}"
-DEV = ["nsenter", f"--net={OUTSIDE}",
+OUTSIDE, MOUNTS = (f"/proc/{os.getpid()}/fd/{os.open(f'/proc/self/ns/{kind}', os.O_RDONLY)}" for kind in ("net", "mnt"))
+DEV = ["nsenter", f"--net={OUTSIDE}", f"--mount={MOUNTS}", f"--wd={os.getcwd()}",
        os.path.join(REPOSITORY, "dev"), "--name", os.environ["VALKEY_OPERATOR_IT_INSTANCE"]]
-CLONE_NEWNET = 0x40000000
 
 
 def kubectl(*arguments, stdin=None):
@@ -129,10 +127,13 @@ def apply_samples():
 
 
 def enter_network():
-    """Lets this process reach pods."""
-    network = os.open(os.environ["VALKEY_OPERATOR_IT_NETWORK"], os.O_RDONLY)
-    if ctypes.CDLL(None, use_errno=True).setns(network, CLONE_NEWNET) != 0:
-        sys.exit("can't enter the cluster's network; it takes root")
+    """Lets this process reach pods, and resolve the names that servers redirect it to."""
+    subprocess.run(DEV + ["run", "true"], check=True)  # It writes the two files.
+    os.setns(os.open(os.environ["VALKEY_OPERATOR_IT_NETWORK"], os.O_RDONLY), os.CLONE_NEWNET)
+    os.unshare(os.CLONE_NEWNS)
+    subprocess.run(["mount", "--make-rslave", "/"], check=True)
+    for name in ("resolv.conf", "nsswitch.conf"):
+        subprocess.run(["mount", "--bind", f"{os.environ['VALKEY_OPERATOR_IT_STATE_DIR']}/{name}", f"/etc/{name}"], check=True)
 
 
 class Connection:

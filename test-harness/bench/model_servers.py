@@ -62,10 +62,13 @@ class Server:
     def failed(self) -> bool:
         return self.died_at is not None and time.monotonic() > self.died_at + NODE_TIMEOUT_SECONDS
 
+    def address(self) -> str:
+        return f"{self.ip}:{CLIENT_PORT}@{BUS_PORT},{self.config.get('cluster-announce-hostname', '')}"
+
     def line(self) -> str:
         flags = ("slave" if self.primary else "master") + (",fail" if self.failed() else "")
         return " ".join([
-            self.id, f"{self.ip}:{CLIENT_PORT}@{BUS_PORT}", flags, self.primary.id if self.primary else "-",
+            self.id, self.address(), flags, self.primary.id if self.primary else "-",
             "0", str(int(time.time() * 1000)), str((self.primary or self).epoch),
             "connected" if self.died_at is None else "disconnected", *(f"{first}-{last}" for first, last in self.slots)]) + "\n"
 
@@ -113,7 +116,7 @@ class Bus:
 
     def nodes(self, asked: Server) -> str:
         self.text = self.text or "".join(server.line() for server in self.servers)
-        own = f"{asked.id} {asked.ip}:{CLIENT_PORT}@{BUS_PORT} "
+        own = f"{asked.id} {asked.address()} "
         return self.text.replace(own, own + "myself,")
 
     def elect(self) -> None:
@@ -315,6 +318,7 @@ class Servers:
                 return array([bulk(part) for word, value in values if value is not None for part in (word, value)])
             case "config|set":
                 server.config.update(zip(words[::2], words[1::2], strict=True))
+                server.bus.changed()
             case "acl|list":
                 return array([bulk(line) for line in server.users.values()])
             case "acl|setuser":

@@ -78,6 +78,26 @@ class StableAddressesTest {
         assertThat(holders()).contains("0a free " + heir.name, "0c " + fresh.name);
     }
 
+    @Test
+    void theAddressOfACrashedPrimaryLeadsToItsHeirBeforeKubernetesReportsTheCrash() {
+        settle();
+        SceneNode old = primary();
+        SceneNode heir = replica();
+        heir.succeeds(old, scene.nextEpoch());
+        old.answers = false;
+        step();
+        assertThat(holders()).contains("0a " + old.name);
+
+        old.hangs = true;
+        step();
+        assertThat(holders()).contains("0a free " + heir.name);
+
+        old.hangs = false;
+        old.answers = true;
+        step();
+        assertThat(holders()).contains("0a " + old.name);
+    }
+
     /** A client that connected earlier would stay with the primary, and be redirected in a circle after a failover. */
     @Test
     void aNewServerJoinsAndTakesOverOnlyUnderItsStableName() {

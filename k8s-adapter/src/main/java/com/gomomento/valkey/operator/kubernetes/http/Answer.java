@@ -92,6 +92,10 @@ public sealed interface Answer {
     default ActionResult asResult() {
         return switch (this) {
             case Reply reply when reply.successful() -> new ActionResult.Applied();
+            // The API server calls a range without free cluster IPs an internal error. It has stored nothing then.
+            case Reply reply
+            when reply.message().contains("failed to allocate a serviceIP: range is full") ->
+                new ActionResult.Rejected(words());
             case Reply reply when reply.code() >= 500 -> new ActionResult.Unknown(words());
             case Silence _ -> new ActionResult.Unknown(words());
             case Reply _, NotSent _ -> new ActionResult.Rejected(words());

@@ -208,14 +208,27 @@ final class AddressHolders {
         }
         return member.lost()
                 ? shard.owner().isEmpty() && situation.missing().mayHoldUnseen(member)
-                : member.nodeId().isPresent() || needsOne(member, shard);
+                : (member.nodeId().isPresent() && !isCutOff(member, shard)) || needsOne(member, shard);
+    }
+
+    /**
+     * True if neither the operator nor the shard's primary reaches a server. Kubernetes reports a crash a second or more later, and then takes
+     * the pod's network away. A client that connects in between would wait for its time-out.
+     */
+    private static boolean isCutOff(Member member, Shard shard) {
+        return !member.live()
+                && shard.owner()
+                        .flatMap(primary ->
+                                member.nodeId().flatMap(primary.report().view()::of))
+                        .filter(line -> !line.linkUp())
+                        .isPresent();
     }
 
     /** A pod takes its address as soon as it is scheduled, so that the address has left the primary when the new server announces it. */
     private boolean needsOne(Member member, Shard shard) {
         return member.live()
                 || member.pod()
-                        .filter(pod -> shard.owner().isEmpty() || isAboutToStart(pod))
+                        .filter(pod -> shard.owner().isEmpty() || (isAboutToStart(pod) && !isCutOff(member, shard)))
                         .isPresent();
     }
 

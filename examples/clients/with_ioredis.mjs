@@ -20,5 +20,6 @@ export function connect(sharded = env.VALKEY_MODE === "Cluster") {
   // By default, Cluster replaces the host name with an IP address, which the certificate does not contain.
   const dnsLookup = (host, done) => done(null, host);
   const client = new Cluster([address], { redisOptions: options, dnsLookup, slotsRefreshInterval: 5000 });
-  return client.on("+node", follow).on("refresh", () => client.nodes().forEach(follow));
+  const followAll = () => client.nodes().forEach(follow);
+  return client.on("+node", follow).on("refresh", followAll).on("node error", followAll);
 }

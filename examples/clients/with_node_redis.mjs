@@ -28,8 +28,9 @@ export async function connect(sharded = env.VALKEY_MODE === "Cluster") {
     socket: { ...socket, socketTimeout: 5000 },
     pingInterval: 2000,
   };
+  // Without minimizeConnections, it waits for ever for a lost pod that the cluster still lists.
   const client = sharded
-    ? createCluster({ rootNodes: [{ url: env.VALKEY_URL }], defaults: options })
+    ? createCluster({ rootNodes: [{ url: env.VALKEY_URL }], defaults: options, minimizeConnections: true })
     : createClient({ url: env.VALKEY_URL, ...options });
   // Without a listener, the first broken connection ends the process.
   await client.on("error", (error) => console.error(error.message || error)).connect();

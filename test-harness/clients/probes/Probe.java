@@ -94,7 +94,7 @@ final class Probe {
             try {
                 return deed.call();
             } catch (Exception e) {
-                System.out.println("error " + way + " " + e);
+                System.out.println("error " + way + " " + e + (e.getCause() == null ? "" : ": " + e.getCause()));
                 LockSupport.parkNanos(300_000_000);
             }
         }

@@ -143,18 +143,33 @@ class StableAddressesTest {
         first.slots = SlotSet.share(0, 2);
         step();
         step();
-        assertThat(closed()).containsExactly("0a");
+        assertThat(closed()).containsExactly("0b");
 
         SceneNode second = scene.add(1, 0);
         second.slots = SlotSet.share(1, 2);
         step();
-        assertThat(closed()).containsExactly("0a", "1a");
-        assertThat(holders()).doesNotContain("0b free " + first.name);
+        assertThat(closed()).containsExactly("0b", "1b");
+        assertThat(holders()).doesNotContain("0a free " + first.name);
 
         first.met = true;
         second.met = true;
         step();
         assertThat(closed()).isEmpty();
+    }
+
+    /** Redisson misses all later reshardings if the primary at an address has another node id. */
+    @Test
+    void noNewPodTakesTheAddressOfTheLastPrimaryAfterAnOutage() {
+        settle();
+        scene.nodes.forEach(SceneNode::vanished);
+        SceneNode first = scene.add(0, 1);
+        step();
+        SceneNode second = scene.add(0, 0);
+        step();
+        second.slots = SlotSet.ALL;
+        step();
+
+        assertThat(holders()).containsExactly("0a free " + second.name, "0b " + first.name, "0c " + second.name);
     }
 
     @Test
@@ -164,7 +179,7 @@ class StableAddressesTest {
         scene.nodes.forEach(SceneNode::vanished);
         scene.add(0, 0).slots = SlotSet.share(0, 2);
         settle();
-        assertThat(closed()).containsExactly("0a");
+        assertThat(closed()).containsExactly("0b");
 
         later(Duration.ofSeconds(2));
         step();

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Decides which stable addresses a cluster has, and to which pod each leads. The Services are the only record of that. */
 final class AddressHolders {
@@ -43,10 +44,12 @@ final class AddressHolders {
     private final Map<NodeName, StableAddress> addresses = new HashMap<>();
     private final List<StableAddress> missing = new ArrayList<>();
 
-    /** The addresses that some view names, and among them those of servers that this operator does not know. */
+    /** The addresses that some view names. They are taken last, because a client may take a new server for the dead one of that name. */
     private final Set<StableAddress> listed = new HashSet<>();
 
+    /** Those among them whose servers this operator does not know. */
     private final Set<StableAddress> ofStrangers = new HashSet<>();
+
     private final boolean begun;
 
     AddressHolders(Situation situation) {
@@ -140,8 +143,10 @@ final class AddressHolders {
                     .filter(free::contains)
                     .ifPresent(address -> give(ClientObject.Address.heldBy(address, member.name()), free));
         }
-        // A client may take a new server for the dead one that views still list under the same name.
-        free.sort(Comparator.comparing(listed::contains));
+        free.sort(
+                shard.owner().flatMap(this::of).isPresent()
+                        ? Comparator.comparing(listed::contains)
+                        : afterAnOutage(ofShard));
         shard.members().stream()
                 .filter(member -> !member.lost() && needsOne(member, shard))
                 .sorted(Comparator.comparing((Member member) -> !member.ownsSlots())
@@ -156,6 +161,23 @@ final class AddressHolders {
                         .isEmpty())
                 .ifPresent(primary -> free.forEach(address ->
                         services.put(address, ClientObject.Address.free(address, Optional.of(primary.name())))));
+    }
+
+    /**
+     * Puts the address of the last primary last, so that no new pod takes it, and it leads to the next primary. Redisson misses all later
+     * reshardings if the primary at an address has another node id. A free address still selects that last primary, so it is taken last but one.
+     */
+    private Comparator<StableAddress> afterAnOutage(List<ClientObject.Address> ofShard) {
+        Set<NodeName> primaries = ofShard.stream()
+                .filter(service -> !service.held())
+                .flatMap(service -> service.pod().stream())
+                .collect(Collectors.toSet());
+        Map<StableAddress, Integer> ranks = new HashMap<>();
+        for (ClientObject.Address service : ofShard) {
+            boolean ledToPrimary = service.pod().filter(primaries::contains).isPresent();
+            ranks.put(service.address(), !ledToPrimary ? 0 : service.held() ? 2 : 1);
+        }
+        return Comparator.comparing(address -> ranks.getOrDefault(address, 0));
     }
 
     private void give(ClientObject.Address service, List<StableAddress> free) {

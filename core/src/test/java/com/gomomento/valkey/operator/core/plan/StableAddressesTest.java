@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.model.StableAddress;
@@ -254,6 +255,16 @@ class StableAddressesTest {
             step();
         }
         assertThat(holders()).hasSize(2).allMatch(line -> line.startsWith("0"));
+    }
+
+    @Test
+    void aShardThatIsRemovedWhileItsAddressIsClosedHoldsNothingUp() {
+        settle();
+        ClientObject closed =
+                ClientObject.Address.reservedFor(new StableAddress(new ShardId(1), 0), new NodeName("cache-fffff"));
+        objects.put(closed.key(), closed);
+
+        assertThat(step().status().state()).isEqualTo(ClusterState.ACTIVE);
     }
 
     @Test

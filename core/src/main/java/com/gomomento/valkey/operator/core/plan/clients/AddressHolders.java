@@ -85,6 +85,11 @@ final class AddressHolders {
         return Optional.ofNullable(addresses.get(member.name()));
     }
 
+    /** True if a member has this address. The Service of a removed shard may still name a pod that is gone. */
+    boolean isInUse(StableAddress address) {
+        return addresses.containsValue(address);
+    }
+
     /** True once a pod has had one of the addresses, so that clients may know it. */
     boolean hasBegun() {
         return begun;
@@ -97,7 +102,7 @@ final class AddressHolders {
 
     /** True if the spec's numbers of shards and replicas leave this address over, and no member has it. */
     boolean isSurplus(StableAddress address) {
-        return address.index() >= needed(situation.shard(address.shard())) && !addresses.containsValue(address);
+        return address.index() >= needed(situation.shard(address.shard())) && !isInUse(address);
     }
 
     /** A successor runs beside the pod that it replaces, so a shard needs one address more than it has members. */

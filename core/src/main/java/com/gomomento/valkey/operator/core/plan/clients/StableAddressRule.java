@@ -112,7 +112,7 @@ public final class StableAddressRule implements Rule.Repair {
             if (draft.actions().size() >= most) {
                 break;
             }
-            if (service.closed()) {
+            if (service.closed() && holders.isInUse(service.address())) {
                 draft.progress(Draft.Rank.ASIDE, "opening the stable addresses of new pods once they know all slots");
             }
             if (isExpired(service, holders, situation)) {

@@ -30,8 +30,22 @@ knows_packages() {
     done
 }
 
+# Scanners know a library only by its Debian package or its jar.
 every_library_has_a_package() {
-    ! find "$root" -type f -name '*.so*' -printf '/%P\n' | grep -vxFf <(cat "$root"/var/lib/dpkg/info/*.list)
+    local library
+    while read -r library; do
+        is_in_a_jar "$root$library" || { echo "$library" && return 1; }
+    done < <(find "$root" -type f -name '*.so*' -printf '/%P\n' | grep -vxFf <(cat "$root"/var/lib/dpkg/info/*.list))
+}
+
+# is_in_a_jar FILE: a jar in the same folder has the same bytes under that name.
+is_in_a_jar() {
+    python3 - "$1" <<'PYTHON'
+import pathlib, sys, zipfile
+file = pathlib.Path(sys.argv[1])
+jars = map(zipfile.ZipFile, file.parent.glob("*.jar"))
+sys.exit(not any(jar.read(name) == file.read_bytes() for jar in jars for name in jar.namelist() if name.endswith("/" + file.name)))
+PYTHON
 }
 
 has_licences() {
@@ -95,7 +109,7 @@ is_listed_in() {
 
 check "the image for $architecture rests on Debian stable" grep -x "VERSION_CODENAME=$DEBIAN_STABLE" "$root/etc/os-release"
 check "its package database has glibc and Java" knows_packages
-check "every native library belongs to a package" every_library_has_a_package
+check "every native library belongs to a package or a jar" every_library_has_a_package
 check "it has the licences" has_licences
 check "it has GLIDE for its architecture, and no other" has_its_glide
 check "the operator's class path has nothing of the mover" test "$(grep -c mover "$root/opt/valkey-operator/java.args")" = 0

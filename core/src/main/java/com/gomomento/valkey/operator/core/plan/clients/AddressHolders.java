@@ -50,6 +50,7 @@ final class AddressHolders {
     /** Those among them whose servers this operator does not know. */
     private final Set<StableAddress> ofStrangers = new HashSet<>();
 
+    private final Set<StableAddress> inUse;
     private final boolean begun;
 
     AddressHolders(Situation situation) {
@@ -67,12 +68,12 @@ final class AddressHolders {
         begun = services.values().stream().anyMatch(ClientObject.Address::held)
                 || situation.live().stream()
                         .anyMatch(member -> announced(member).isPresent());
-        // A cluster begins only with all its Services, so that it can still give them up if a quota refuses the last
-        // one.
+        // A cluster begins only with all its Services, so that it can give them up if a quota refuses the last one.
         if (begun || missing.isEmpty()) {
             situation.views().forEach(view -> view.beliefs().all().forEach(this::note));
             situation.shards().values().forEach(this::shareOut);
         }
+        inUse = Set.copyOf(addresses.values());
     }
 
     /** Returns the Services as they should be. */
@@ -87,7 +88,7 @@ final class AddressHolders {
 
     /** True if a member has this address. The Service of a removed shard may still name a pod that is gone. */
     boolean isInUse(StableAddress address) {
-        return addresses.containsValue(address);
+        return inUse.contains(address);
     }
 
     /** True once a pod has had one of the addresses, so that clients may know it. */
@@ -148,16 +149,19 @@ final class AddressHolders {
                     .filter(free::contains)
                     .ifPresent(address -> give(ClientObject.Address.heldBy(address, member.name()), free));
         }
-        free.sort(
-                shard.owner().flatMap(this::of).isPresent()
-                        ? Comparator.comparing(listed::contains)
-                        : afterAnOutage(ofShard));
-        shard.members().stream()
-                .filter(member -> !member.lost() && needsOne(member, shard))
+        List<Member> waiting = shard.members().stream()
+                .filter(member -> of(member).isEmpty() && !member.lost() && needsOne(member, shard))
                 .sorted(Comparator.comparing((Member member) -> !member.ownsSlots())
                         .thenComparing(member -> !member.live()))
-                .forEach(member ->
-                        free.stream().findFirst().ifPresent(address -> give(taken(address, member, shard), free)));
+                .toList();
+        if (!waiting.isEmpty()) {
+            free.sort(
+                    shard.owner().flatMap(this::of).isPresent()
+                            ? Comparator.comparing(listed::contains)
+                            : afterAnOutage(ofShard));
+        }
+        waiting.forEach(member ->
+                free.stream().findFirst().ifPresent(address -> give(taken(address, member, shard), free)));
         // Clients that knew an earlier pod reach the primary, also with SCAN, which is never redirected.
         shard.owner()
                 .filter(primary -> of(primary)

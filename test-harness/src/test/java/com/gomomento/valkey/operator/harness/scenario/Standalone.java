@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.harness.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -75,18 +74,22 @@ public record Standalone(Scenario scenario, ValkeyClusterHandle cluster, Door do
 
     /** Returns the pods to which a Service leads. */
     public List<String> behind(String service) {
-        EndpointSlice slice = scenario.bench()
+        // An EndpointSlice belongs to a Service by this label, and not by its name.
+        return scenario
+                .bench()
                 .client()
                 .discovery()
                 .v1()
                 .endpointSlices()
                 .inNamespace(cluster.namespace())
-                .withName(cluster.name() + "-" + service)
-                .get();
-        return Stream.ofNullable(slice)
-                .flatMap(it -> Stream.ofNullable(it.getEndpoints()))
+                .withLabel("kubernetes.io/service-name", cluster.name() + "-" + service)
+                .list()
+                .getItems()
+                .stream()
+                .flatMap(slice -> Stream.ofNullable(slice.getEndpoints()))
                 .flatMap(List::stream)
                 .map(endpoint -> endpoint.getTargetRef().getName())
+                .distinct()
                 .toList();
     }
 

@@ -91,15 +91,19 @@ prepare_tools_of_tests() {
     if has_conda; then ensure_data_tools; fi
 }
 
-# ensure_spring_bindings: the jars of the application in SpringBindingIT.
+SPRING_BINDINGS_POM=$ROOT/test-harness/clients/bindings/libraries.xml
+
+# spring_bindings_folder: prints where the jars of the application in SpringBindingIT are.
+spring_bindings_folder() {
+    echo "$CACHE/spring-bindings/$(sha256sum <"$SPRING_BINDINGS_POM" | cut -c1-12)"
+}
+
 ensure_spring_bindings() {
-    local pom=$ROOT/test-harness/clients/bindings/libraries.xml
-    VALKEY_OPERATOR_IT_SPRING_BINDINGS=$CACHE/spring-bindings/$(sha256sum <"$pom" | cut -c1-12)
-    export VALKEY_OPERATOR_IT_SPRING_BINDINGS
-    [ ! -e "$VALKEY_OPERATOR_IT_SPRING_BINDINGS/complete" ] || return 0
-    maven -q -f "$pom" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
-        "-DoutputDirectory=$VALKEY_OPERATOR_IT_SPRING_BINDINGS"
-    touch "$VALKEY_OPERATOR_IT_SPRING_BINDINGS/complete"
+    local folder
+    folder=$(spring_bindings_folder)
+    [ ! -e "$folder/complete" ] || return 0
+    maven -q -f "$SPRING_BINDINGS_POM" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies "-DoutputDirectory=$folder"
+    touch "$folder/complete"
 }
 
 ensure_earlier_libraries() {
@@ -158,6 +162,8 @@ export_facts() {
     export VALKEY_OPERATOR_IT_REPOSITORY=$ROOT
     VALKEY_OPERATOR_IT_RELEASED=$(released_image_folder) # with a commit appended, it has image.tar and deploy
     export VALKEY_OPERATOR_IT_RELEASED
+    VALKEY_OPERATOR_IT_SPRING_BINDINGS=$(spring_bindings_folder)
+    export VALKEY_OPERATOR_IT_SPRING_BINDINGS
     ensure_helm
     export VALKEY_OPERATOR_IT_HELM=$HELM
     export_server_roots

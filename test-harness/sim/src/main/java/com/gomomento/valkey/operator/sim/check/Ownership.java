@@ -59,6 +59,10 @@ public final class Ownership extends Invariant {
                     "an operator changed or deleted " + before.key());
             return;
         }
+        if (verb == WriteListener.Verb.CREATE && before.key().name().endsWith("-generated-password")) {
+            // It has no owner at first, so nothing stops its creation for a cluster that was deleted a moment ago.
+            return;
+        }
         if (before.owner().isEmpty()
                 && before.key().kind() != Kind.CLUSTER
                 && before.key().kind() != Kind.BACKUP

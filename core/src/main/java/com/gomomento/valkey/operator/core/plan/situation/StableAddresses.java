@@ -96,13 +96,13 @@ public final class StableAddresses {
                         || notYetRouted(taker, situation).isPresent())) {
             return announced.map(address -> reached(taker, address, situation));
         }
-        if (in(giver.self(), situation).isEmpty()) {
-            return Optional.empty();
-        }
+        // The taker may get its name in this very plan, so its address must be routed even if nobody has a name yet.
+        boolean giverHasName = in(giver.self(), situation).isPresent();
         Optional<StableAddress> known = giver.report().view().of(taker.id()).flatMap(line -> in(line, situation));
         return heldBy(taker, situation)
                 .filter(address -> notYetRouted(taker, situation).isPresent()
-                        || (!known.equals(Optional.of(address))
+                        || (giverHasName
+                                && !known.equals(Optional.of(address))
                                 && situation.isRecent(answers(address, taker, situation), ANNOUNCING)))
                 .map(address -> reached(taker, address, situation));
     }

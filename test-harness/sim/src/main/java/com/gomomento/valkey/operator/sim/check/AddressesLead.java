@@ -161,9 +161,15 @@ public final class AddressesLead extends Invariant {
         }
         if (action instanceof ValkeyAction.Failover failover && truth().isVoluntary(failover)) {
             checkReached(failover.nodeId(), "is told to take over");
-        } else if (action instanceof ValkeyAction.MoveSlots move) {
+        } else if (action instanceof ValkeyAction.MoveSlots move && !isBegun(move, server)) {
             checkReached(move.target().nodeId(), "gets slots");
         }
+    }
+
+    /** True for the rest of a move that a fault has interrupted. Clients are sent to its target whether it goes on or not. */
+    private static boolean isBegun(ValkeyAction.MoveSlots move, Server source) {
+        return source.report().self().openSlots().stream()
+                .anyMatch(open -> move.slots().contains(open.slot()));
     }
 
     private void checkReached(NodeId id, String deed) {

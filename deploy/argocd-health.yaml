@@ -11,6 +11,9 @@ resource.customizations.health.valkey.gomomento.com_ValkeyCluster: |
   if data.state == "Following" and status.state == "Creating" then
     return {status = "Suspended", message = "the import follows its source until spec.bootstrap.import.cutOver is true"}
   end
+  if data.state == "Scanned" and status.state == "Creating" then
+    return {status = "Suspended", message = "the import has scanned its source, and waits until spec.bootstrap.import.cutOver is true"}
+  end
   for _, condition in ipairs(status.conditions or {}) do
     if condition.type == "Stalled" and condition.status == "False" then
       return {status = "Progressing", message = status.message}

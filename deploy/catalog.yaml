@@ -221,6 +221,20 @@ spec:
   commands:
     - {name: client|tracking, access: allow}
 ---
+# For the user with which another cluster imports this one. It can read all data, whatever its patterns are, and pause all writes.
+apiVersion: valkey.gomomento.com/v1alpha1
+kind: ValkeyRole
+metadata:
+  name: import-source
+spec:
+  commands:
+    - {name: info, access: allow}
+    - {name: psync, access: allow}
+    - {name: replconf, access: allow}
+    - {name: cluster|nodes, access: allow}
+    - {name: client|pause, access: allow}
+    - {name: client|unpause, access: allow}
+---
 # For an exporter of metrics. It reads no data. It must not get config|get, which shows the password of the replicas.
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyRole

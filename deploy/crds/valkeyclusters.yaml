@@ -66,6 +66,9 @@ spec:
                     : 'tls cannot be added after the cluster was created; create a new cluster with tls'
                     + ' and spec.bootstrap.import, which copies this one while it serves (docs/user/TLS_SWITCH.md)'
                   message: tls cannot be added or removed after the cluster was created
+                - rule: '!has(self.hibernate) || !self.hibernate || has(self.storage)'
+                  fieldPath: .hibernate
+                  message: hibernate may be true only with storage, because the cluster would lose its data; add storage, or remove hibernate
                 - rule: self.shards * (1 + self.replicasPerShard) <= 500
                   messageExpression: >-
                     'shards %d and replicasPerShard %d make %d pods, but a cluster may have at most 500'.format(
@@ -344,11 +347,47 @@ spec:
                                 Example: password
                               minLength: 1
                               maxLength: 253
+                      secret:
+                        type: object
+                        nullable: true
+                        anyOf: [{enum: ['an object, such as {name: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
+                        description: >-
+                          Gives the user a Secret of its own with the address, the password and a URI with both. It has the password of
+                          the last entry of passwordSecretRefs. Without any, the operator generates one.
+                        required: [name]
+                        properties:
+                          name:
+                            type: string
+                            description: >-
+                              Name of the Secret. Up to 253 characters. Example: reports-valkey
+                            maxLength: 253
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                          labels:
+                            type: object
+                            nullable: true
+                            description: >-
+                              Labels of this Secret alone. They come before commonLabels. Up to 32 entries. Example: {team: shop}
+                            maxProperties: 32
+                            additionalProperties:
+                              type: string
+                              maxLength: 63
+                              pattern: ^([A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?)?$
+                          annotations:
+                            type: object
+                            nullable: true
+                            description: >-
+                              Annotations of this Secret alone, such as those of a tool that copies it to other namespaces. They come before
+                              commonAnnotations. Up to 32 entries. Example: {reflector.v1.k8s.emberstack.com/reflection-allowed: "true"}
+                            maxProperties: 32
+                            additionalProperties:
+                              type: string
+                              maxLength: 4096
                       passwordGracePeriodSeconds:
                         type: integer
                         description: >-
                           How long a password of passwordSecretRefs stays valid after it was overwritten in its Secret. A password
-                          that you remove from this list or from passwordHashes ends at once. From 0 to 2592000. Default: 0. Example: 3600
+                          that you remove from this list or from passwordHashes ends at once. From 0 to 2592000. If it is not set, it is
+                          3600 for a user with secret, and otherwise 0. Example: 3600
                         minimum: 0
                         maximum: 2592000
                       noPassword:
@@ -361,7 +400,8 @@ spec:
                         type: boolean
                         description: >-
                           Set it to true to leave the user's connections open when a password or noPassword is taken away. They
-                          are still closed when the user is disabled, is removed or loses a permission. Default: false.
+                          are still closed when the user is disabled, is removed or loses a permission. If it is not set, it is true for
+                          a user with secret and a grace period, and otherwise false.
                       enabled:
                         type: boolean
                         description: >-
@@ -1658,6 +1698,11 @@ spec:
                               messageExpression: >-
                                 'memory is \'' + string(self) + '\', allowed is a quantity of 64Mi or more, such as 256Mi or 1Gi'
                               message: memory must be a quantity of 64Mi or more, such as 256Mi or 1Gi
+                hibernate:
+                  type: boolean
+                  description: >-
+                    If true, the operator ends all pods without a loss of data. It keeps the volumes, the Services and the passwords, and
+                    starts the cluster again when the field is false. It needs storage. Default: false.
                 paused:
                   type: boolean
                   description: >-
@@ -1856,6 +1901,8 @@ spec:
                     cpu: {type: string, description: CPU of each server.}
                     cpuLimit: {type: string, description: Whether that CPU is also a limit., enum: [SameAsRequest, None]}
                     memory: {type: string, description: Memory of each server.}
+                    overriddenCpu: {type: string, description: The ValkeyConfig's CPU if spec.resources overrides it.}
+                    overriddenMemory: {type: string, description: The ValkeyConfig's memory if spec.resources overrides it.}
                     directives:
                       type: array
                       description: The directives of the ValkeyConfig and its bases, each as name and value.
@@ -2017,6 +2064,9 @@ spec:
                     message:
                       type: string
                       description: How far it is, what it waits for, or why it has failed.
+                    newest:
+                      type: string
+                      description: Name of the backup that the check has found, if the request asks for the newest one.
                     undoBackup:
                       type: string
                       description: Name of the ValkeyBackup that gets the data from before the restore.
@@ -2050,9 +2100,9 @@ spec:
                     state:
                       type: string
                       description: >-
-                        The state in one word. An import is Following while it repeats the source's writes. Failed means that another
-                        attempt would not help.
-                      enum: [Pending, Running, Following, Completed, Failed]
+                        The state in one word. An import is Following while it repeats the source's writes. It is Scanned if it has read
+                        the keys once, and gets no later writes. Failed means that another attempt would not help.
+                      enum: [Pending, Running, Following, Scanned, Completed, Failed]
                     message:
                       type: string
                       description: How far it is, what it waits for, or why it has failed.

@@ -25,7 +25,7 @@ class Health(unittest.TestCase):
         for state, part, progress, expected in (
                 ("Creating", "restore", "Running", "Progressing"), ("Creating", "restore", "Failed", "Degraded"),
                 ("Active", "restore", "Completed", "Healthy"), ("Creating", "import", "Following", "Suspended"),
-                ("Invalid", "import", "Following", "Degraded")):
+                ("Creating", "import", "Scanned", "Suspended"), ("Invalid", "import", "Following", "Degraded")):
             status = f'{{observedGeneration = 1, state = "{state}", {part} = {{state = "{progress}"}}}}'
             self.assertEqual(expected, health("ValkeyCluster", status), status)
 

@@ -497,7 +497,8 @@ spec:
                         type: integer
                         description: >-
                           How long a password of passwordSecretRefs stays valid after it was overwritten in its Secret. A password
-                          that you remove from this list or from passwordHashes ends at once. From 0 to 2592000. Default: 0. Example: 3600
+                          that you remove from this list or from passwordHashes ends at once. From 0 to 2592000. If it is not set, it is
+                          3600 for a user with secret, and otherwise 0. Example: 3600
                         minimum: 0
                         maximum: 2592000
                       noPassword:
@@ -510,7 +511,8 @@ spec:
                         type: boolean
                         description: >-
                           Set it to true to leave the user's connections open when a password or noPassword is taken away. They
-                          are still closed when the user is disabled, is removed or loses a permission. Default: false.
+                          are still closed when the user is disabled, is removed or loses a permission. If it is not set, it is true for
+                          a user with secret and a grace period, and otherwise false.
                       enabled:
                         type: boolean
                         description: >-

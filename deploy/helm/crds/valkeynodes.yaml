@@ -132,6 +132,34 @@ spec:
                       type: integer
                       format: int64
                       description: How far a replica is behind its primary.
+                    connectionsPercent:
+                      type: number
+                      description: Connections, in percent of maxclients. Those of replicas and of the cluster bus count, too.
+                    evicts:
+                      type: boolean
+                      description: True if the server evicts keys when it is full, and false if it may refuse writes then.
+                    evictedKeys:
+                      type: integer
+                      format: int64
+                      description: Keys that were evicted since the sample before.
+                    refusedConnections:
+                      type: integer
+                      format: int64
+                      description: Connections above maxclients that were refused since the sample before.
+                    refusedWrites:
+                      type: integer
+                      format: int64
+                      description: Commands that have failed since the sample before, for lack of memory, disk space or replicas.
+                    hitPercent:
+                      type: number
+                      description: Lookups that have found their key, in percent. It is missing if there was no lookup.
+                    meanCommandMicros:
+                      type: number
+                      description: Mean time that the server has spent on a command, in microseconds. It is missing if there was no command.
+                    slowestCommandMicros:
+                      type: integer
+                      format: int64
+                      description: Time of the slowest command that has entered the slow log since the sample before, in microseconds, or 0.
                     sampledAt:
                       type: string
                       format: date-time

@@ -39,3 +39,6 @@ refused:
   - spec: {storage: {size: 1Gi, keepUnusedSeconds: 31536001}}
     field: spec.storage.keepUnusedSeconds
     because: should be less than or equal to 31536000
+  - spec: {hibernate: true}
+    field: spec.hibernate
+    because: hibernate may be true only with storage, because the cluster would lose its data; add storage, or remove hibernate

@@ -27,16 +27,21 @@ public final class Binding {
      * @param authorities the CAs that clients are to trust; empty without TLS
      */
     public static Catalog.Secret of(
-            ClusterMode mode, String host, int port, SecretText password, Optional<String> authorities) {
+            ClusterMode mode,
+            String host,
+            int port,
+            String username,
+            SecretText password,
+            Optional<String> authorities) {
         String plain = PasswordBytes.withoutLineBreak(password.reveal());
         String scheme = authorities.isPresent() ? TYPE + "s" : TYPE;
         SortedMap<String, String> data = new TreeMap<>();
         data.put("type", TYPE);
         data.put("host", host);
         data.put("port", Integer.toString(port));
-        data.put("username", AclUser.DEFAULT);
+        data.put("username", username);
         data.put(SecretText.PASSWORD_KEY, plain);
-        String uri = scheme + "://" + AclUser.DEFAULT + ":" + percentEncoded(plain) + "@" + host + ":" + port;
+        String uri = scheme + "://" + percentEncoded(username) + ":" + percentEncoded(plain) + "@" + host + ":" + port;
         data.put("uri", uri);
         // Spring turns TLS on for this URL. It also reads a key ssl, but Spring Boot 3 does not start with one.
         data.put("url", uri);
@@ -48,6 +53,11 @@ public final class Binding {
             data.put("certificates", pem);
         });
         return new Catalog.Secret(data);
+    }
+
+    /** Returns the user whose login such a Secret has. */
+    public static String username(Catalog.Secret binding) {
+        return binding.data().getOrDefault("username", AclUser.DEFAULT);
     }
 
     /** Returns the password in such a Secret. */

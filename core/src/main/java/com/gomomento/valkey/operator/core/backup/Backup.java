@@ -84,8 +84,12 @@ public record Backup(
 
     /** Returns the name of the backup that is due at this time. Clusters of one name that share a store get different names. */
     public static String scheduledName(String cluster, String clusterUid, Instant due) {
-        return cluster + "-" + MINUTE.format(due) + "-"
-                + Fingerprint.of(clusterUid).hex().substring(0, 5);
+        return cluster + "-" + MINUTE.format(due) + suffix(clusterUid);
+    }
+
+    /** Returns the end of each {@link #scheduledName} of a cluster. */
+    public static String suffix(String clusterUid) {
+        return "-" + Fingerprint.of(clusterUid).hex().substring(0, 5);
     }
 
     /** True if it is Pending or Running. */

@@ -46,9 +46,16 @@ public record Fill(
         RUNNING,
         /** An import has copied the source, and waits for the cut-over. */
         FOLLOWING,
+        /** An import has read all keys once, gets no later writes, and waits for the cut-over. */
+        SCANNED,
         COMPLETED,
         /** It was refused, and is repeated only when an input changes. */
-        FAILED
+        FAILED;
+
+        /** True while an import waits for its cut-over, which may take days. */
+        public boolean hasFirstCopy() {
+            return this == FOLLOWING || this == SCANNED;
+        }
     }
 
     /** Slots whose every copy was lost, and the shards that have or get them. */

@@ -22,6 +22,8 @@ public record MoverReport(Stage stage, String message, Progress progress, boolea
         CHECKING("Checking"),
         COPYING("Copying"),
         FOLLOWING("Following"),
+        /** An import has read all keys once, and gets no later writes. */
+        SCANNED("Scanned"),
         CUTTING_OVER("CuttingOver"),
         COMPLETED("Completed"),
         /** Another try may work. */

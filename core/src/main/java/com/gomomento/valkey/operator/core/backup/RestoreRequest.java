@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param checked a digest of the backup and the servers for which the check has passed
  * @param failures how many movers have failed in the present state
  * @param attempt the mover that is to replace the data. It starts before the cluster is closed.
+ * @param newest the backup that the check has found, if the request asks for the newest. A later one would not have been checked.
  */
 public record RestoreRequest(
         String text,
@@ -21,7 +22,8 @@ public record RestoreRequest(
         Optional<String> undoBackup,
         String checked,
         int failures,
-        Attempt attempt) {
+        Attempt attempt,
+        Optional<String> newest) {
 
     /** Creates a request for which no mover was ever to replace the data. */
     public RestoreRequest(
@@ -32,10 +34,13 @@ public record RestoreRequest(
             Optional<String> undoBackup,
             String checked,
             int failures) {
-        this(text, state, message, latest, undoBackup, checked, failures, new Attempt(0, "", false));
+        this(text, state, message, latest, undoBackup, checked, failures, new Attempt(0, "", false), Optional.empty());
     }
     /** The annotation of a ValkeyCluster that asks for the restore. Its value is {@code BACKUP CLUSTER-UID TIME}. */
     public static final String ANNOTATION = "valkey.gomomento.com/restore";
+
+    /** Begins the name of a backup in the store of {@code spec.bootstrap.restore}. {@code source/@newest} is the newest there. */
+    public static final String SOURCE = "source/";
 
     /** {@code state}. */
     public enum State {
@@ -66,7 +71,12 @@ public record RestoreRequest(
 
     /** Returns the name of the backup to restore. */
     public String backup() {
-        return backupIn(text);
+        return newest.orElseGet(() -> backupIn(text).substring(isFromSource() ? SOURCE.length() : 0));
+    }
+
+    /** True if the backup is in the store that the cluster was made from. */
+    public boolean isFromSource() {
+        return text.startsWith(SOURCE);
     }
 
     /** True until the cluster is closed, or the request has failed. */
@@ -81,16 +91,23 @@ public record RestoreRequest(
 
     /** Returns a copy in this state. */
     public RestoreRequest in(State next, String words) {
-        return new RestoreRequest(text, next, words, latest, undoBackup, checked, failures, attempt);
+        return new RestoreRequest(text, next, words, latest, undoBackup, checked, failures, attempt, newest);
     }
 
     /** Returns a copy with what a check has found, and with the name for the backup of the present data. */
     public RestoreRequest afterCheck(String digest, Optional<String> undo, int failed) {
-        return new RestoreRequest(text, state, message, latest, undo, digest, failed, attempt);
+        return new RestoreRequest(text, state, message, latest, undo, digest, failed, attempt, newest);
     }
 
     /** Returns a copy with another attempt. */
     public RestoreRequest with(Attempt other, int failed) {
-        return new RestoreRequest(text, state, message, latest, undoBackup, checked, failed, other);
+        return new RestoreRequest(text, state, message, latest, undoBackup, checked, failed, other, newest);
+    }
+
+    /** Returns a copy that restores the backup which the check has read, if the request has left the choice to it. */
+    public RestoreRequest withFound(Optional<String> name) {
+        return backup().equals(Bootstrap.FromStore.NEWEST)
+                ? new RestoreRequest(text, state, message, latest, undoBackup, checked, failures, attempt, name)
+                : this;
     }
 }

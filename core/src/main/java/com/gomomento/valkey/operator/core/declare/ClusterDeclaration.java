@@ -68,6 +68,7 @@ import java.util.TreeMap;
  * @param authentication {@code spec.authentication}
  * @param managedNetworkPolicy true if {@code spec.networkPolicy} is {@code Managed}, and false if it is {@code None}
  * @param addresses {@code spec.addresses}, if it is written
+ * @param hibernate {@code spec.hibernate}: end all pods, and keep their volumes
  */
 @RecordBuilder
 public record ClusterDeclaration(
@@ -106,7 +107,8 @@ public record ClusterDeclaration(
         FailoverPolicy failover,
         Optional<Authentication> authentication,
         Optional<Boolean> managedNetworkPolicy,
-        Optional<Addresses> addresses)
+        Optional<Addresses> addresses,
+        boolean hibernate)
         implements ClusterDeclarationBuilder.With {
 
     /** Each new value of this annotation asks for new passwords of the internal users. */
@@ -115,10 +117,10 @@ public record ClusterDeclaration(
     /** This annotation has a time. From that time on, older pods are replaced in a rolling update. */
     public static final String RESTART = SpecResolver.RESERVED_PREFIX + "restart-at";
 
-    /** Copies the collections. */
+    /** Copies the collections, and gives each user with a generated password the reference to it. */
     public ClusterDeclaration {
         Check.notBlank("uid", uid);
-        acl = List.copyOf(acl);
+        acl = acl.stream().map(user -> UserSecrets.completed(user, key)).toList();
         requests = Check.sortedCopy(requests);
         zones = List.copyOf(zones);
         nodeSelector = Check.sortedCopy(nodeSelector);

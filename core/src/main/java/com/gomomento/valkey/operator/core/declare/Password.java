@@ -59,9 +59,20 @@ public record Password(Optional<UserDeclaration.SecretKey> secretRef, long grace
         return cluster.name() + "-app";
     }
 
-    /** Returns the labels and annotations that the spec asks for on that Secret. */
-    public static Metadata bindingMetadata(ClusterDeclaration cluster) {
-        return cluster.conventions().usable().common().with(template(cluster).metadata());
+    /**
+     * Returns the labels and annotations that the spec asks for on a Secret with this user's login. They go by the user and not by the Secret's
+     * name, because an annotation may let a tool copy the password to another namespace.
+     */
+    public static Metadata bindingMetadata(ClusterDeclaration cluster, String username) {
+        Metadata common = cluster.conventions().usable().common();
+        if (username.equals(AclUser.DEFAULT)) {
+            return common.with(template(cluster).metadata());
+        }
+        return UserSecrets.of(cluster).values().stream()
+                .filter(user -> user.username().equals(username))
+                .findFirst()
+                .map(user -> common.with(user.secret().usable(cluster.key()).metadata()))
+                .orElseGet(common::forInternalSecret);
     }
 
     private static SecretTemplate template(ClusterDeclaration cluster) {

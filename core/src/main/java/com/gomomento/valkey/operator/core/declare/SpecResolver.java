@@ -159,6 +159,11 @@ public final class SpecResolver {
         if (declaration.replicasPerShard() < 0) {
             problems.add("spec.replicasPerShard is " + declaration.replicasPerShard() + ", allowed is 0 or more");
         }
+        if (declaration.hibernate() && declaration.storage().isEmpty()) {
+            problems.add(
+                    "spec.hibernate is true, but a cluster without spec.storage would lose its data; add spec.storage, or remove spec.hibernate");
+        }
+        UserSecrets.faults(declaration).forEach(problems::add);
         declaration.conventions().faults().forEach(problems::add);
         declaration.podOptions().faults().forEach(problems::add);
         long annotated = declaration.podAnnotations().entrySet().stream()

@@ -12,6 +12,7 @@ import java.util.List;
  * @param passwordSecretRefs where further valid passwords are kept
  * @param enabled false takes all passwords and permissions away
  * @param options how the user logs in
+ * @param secret shapes the Secret with the user's own login; {@link SecretTemplate#NONE} if the user gets none
  */
 public record UserDeclaration(
         String username,
@@ -19,7 +20,8 @@ public record UserDeclaration(
         List<Permission> permissions,
         List<SecretKey> passwordSecretRefs,
         boolean enabled,
-        LoginOptions options) {
+        LoginOptions options,
+        SecretTemplate secret) {
 
     /** Copies the lists. */
     public UserDeclaration {
@@ -27,6 +29,17 @@ public record UserDeclaration(
         passwordHashes = List.copyOf(passwordHashes);
         permissions = List.copyOf(permissions);
         passwordSecretRefs = List.copyOf(passwordSecretRefs);
+    }
+
+    /** Creates a user without a Secret of its own. */
+    public UserDeclaration(
+            String username,
+            List<String> passwordHashes,
+            List<Permission> permissions,
+            List<SecretKey> passwordSecretRefs,
+            boolean enabled,
+            LoginOptions options) {
+        this(username, passwordHashes, permissions, passwordSecretRefs, enabled, options, SecretTemplate.NONE);
     }
 
     /** Creates a user with {@link LoginOptions#DEFAULT}. */

@@ -23,6 +23,7 @@ import java.time.Instant;
  * @param imports grows while slots arrive. The other counters mix that work with that of clients.
  * @param offset how many bytes of replication it has sent or received
  * @param work the commands of clients since the process started
+ * @param connectionsPercent the connections that count towards {@code maxclients}, in percent of it
  */
 public record LoadSample(
         String runId,
@@ -38,7 +39,9 @@ public record LoadSample(
         Role role,
         long imports,
         long offset,
-        Work work) {
+        Work work,
+        double connectionsPercent,
+        Outcomes outcomes) {
 
     /** Refuses a blank run id and negative numbers. */
     public LoadSample {
@@ -82,6 +85,8 @@ public record LoadSample(
                 role,
                 imports,
                 offset,
-                Work.NONE.withCommands((double) commands));
+                Work.NONE.withCommands((double) commands),
+                0,
+                Outcomes.NONE);
     }
 }

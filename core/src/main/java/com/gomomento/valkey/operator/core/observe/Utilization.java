@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.observe;
 
 import com.gomomento.valkey.operator.core.model.Check;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -20,7 +21,10 @@ import java.util.OptionalDouble;
  * @param networkOutBytesPerSecond bytes written per second
  * @param sampledAt when the later sample was taken
  * @param lagBytes how far a replica is behind its primary, 0 or more; empty for a primary, or if the primary gave no sample
+ * @param connectionsPercent the connections at the later sample, in percent of {@code maxclients}
+ * @param evicts see {@link Work#evicts}
  */
+@RecordBuilder
 public record Utilization(
         double cpuPercent,
         OptionalDouble memoryPercent,
@@ -31,7 +35,11 @@ public record Utilization(
         double networkInBytesPerSecond,
         double networkOutBytesPerSecond,
         Instant sampledAt,
-        Optional<Long> lagBytes) {
+        Optional<Long> lagBytes,
+        double connectionsPercent,
+        boolean evicts,
+        Outcomes outcomes)
+        implements UtilizationBuilder.With {
     /** Creates the utilization of a member whose lag is not known. */
     public Utilization(
             double cpuPercent,
@@ -53,7 +61,10 @@ public record Utilization(
                 networkInBytesPerSecond,
                 networkOutBytesPerSecond,
                 sampledAt,
-                Optional.empty());
+                Optional.empty(),
+                0,
+                false,
+                Outcomes.NONE);
     }
 
     private static final double MICROS_PER_SECOND = 1_000_000;
@@ -91,21 +102,10 @@ public record Utilization(
                 later.connectedClients(),
                 (later.networkInBytes() - earlier.networkInBytes()) / seconds,
                 (later.networkOutBytes() - earlier.networkOutBytes()) / seconds,
-                later.takenAt()));
-    }
-
-    /** Returns a copy with this lag. */
-    public Utilization withLag(Optional<Long> bytes) {
-        return new Utilization(
-                cpuPercent,
-                memoryPercent,
-                memoryUsedBytes,
-                memoryMaxBytes,
-                opsPerSecond,
-                connectedClients,
-                networkInBytesPerSecond,
-                networkOutBytesPerSecond,
-                sampledAt,
-                bytes);
+                later.takenAt(),
+                Optional.empty(),
+                later.connectionsPercent(),
+                later.work().evicts(),
+                later.outcomes().since(earlier.outcomes())));
     }
 }

@@ -1,9 +1,11 @@
 package com.gomomento.valkey.operator.core.observe;
 
+import com.gomomento.valkey.operator.core.access.Binding;
 import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.objects.ObjectView;
@@ -11,6 +13,7 @@ import com.gomomento.valkey.operator.core.volume.VolumeReader;
 import com.gomomento.valkey.operator.core.volume.VolumeView;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,7 +28,7 @@ import java.util.TreeMap;
  * @param readerImage the image of the pods that read volumes; empty if it is unknown, or if the adapter runs no {@linkplain VolumeReader#isTrial trial}
  *     of it
  * @param onlyOperator true if it is known that no second operator runs
- * @param bindings the data of the Secrets for applications that the cluster owns, by name. There are two while the name changes.
+ * @param bindings the data of the Secrets for applications that the cluster owns, by name. A user has two while the name changes.
  * @param ownsPassword true if the cluster owns the Secret with its generated password, so that both are deleted together
  * @param shutDown the members whose pods were seen to {@linkplain PodView#hasShutDown shut down}. A pod shows that only for a moment before it is gone.
  * @param sharedServices the Services that would send the clients of other servers to new pods of this cluster. An adapter looks only before the first
@@ -69,8 +72,16 @@ public record ViewDetails(
     /** Returns the name of the Secret from which applications read now. That is an earlier name until the wanted Secret is written. */
     public Optional<String> bindingName(ClusterDeclaration cluster) {
         return Optional.of(Password.bindingSecret(cluster))
-                .filter(name -> bindings.containsKey(name))
-                .or(() -> bindings.keySet().stream().findFirst());
+                .filter(bindingsOf(AclUser.DEFAULT)::contains)
+                .or(() -> bindingsOf(AclUser.DEFAULT).stream().findFirst());
+    }
+
+    /** Returns the names of the {@link #bindings} that have the login of this user. */
+    public List<String> bindingsOf(String username) {
+        return bindings.entrySet().stream()
+                .filter(secret -> Binding.username(secret.getValue()).equals(username))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Returns the data of the Secret that {@link #bindingName} names. */

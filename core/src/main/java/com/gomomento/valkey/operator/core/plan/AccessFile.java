@@ -32,12 +32,12 @@ public final class AccessFile {
 
     /**
      * The operator may read and change the topology, read the state, set directives, manage users, end scripts, copy functions to other shards, and
-     * move keys of any database without atomic slot migration. It may ask how large a key is, but not what the key holds.
+     * move keys of any database without atomic slot migration. It may ask how large a key is, but not what the key holds. It may read the slow log.
      */
     private static final String OPERATOR_RIGHTS =
             "resetkeys resetchannels -@all +cluster +info +ping +client|setinfo +acl|load +acl|list +config|get"
                     + " +config|set +acl|setuser +acl|deluser +client|kill +client|no-evict +script|kill +function|kill"
-                    + " +function|dump +function|restore +function|list +function|load +select";
+                    + " +function|dump +function|restore +function|list +function|load +select +slowlog|get";
 
     private static final String OPERATOR_KEY_RIGHTS = " (~* +migrate +memory|usage +type +hlen +scard +zcard)";
 

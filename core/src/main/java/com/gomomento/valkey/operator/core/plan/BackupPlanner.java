@@ -18,6 +18,7 @@ import com.gomomento.valkey.operator.core.plan.server.SpecFromPods;
 import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.UpgradeBackup;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,12 +53,17 @@ public final class BackupPlanner {
         BackupView view = seen.get();
         List<BackupAction> actions = new ArrayList<>();
         nextBackup(published)
-                .filter(due -> !due.isAfter(now) && nextBackup(plan.status()).equals(Optional.of(due)))
+                .filter(due -> !declaration.hibernate()
+                        && !due.isAfter(now)
+                        && nextBackup(plan.status()).equals(Optional.of(due)))
                 .ifPresent(due -> actions.add(new BackupAction.Create(
                         Backup.scheduledName(declaration.key().name(), declaration.uid(), due))));
         // Most steps involve no mover, and need not analyze the members a second time.
         if (published.unfinishedFill().isPresent()
                 || view.hasWork()
+                || ledger.lastGood()
+                        .filter(spec -> UpgradeBackup.mayBeDue(published, spec))
+                        .isPresent()
                 || Filling.preparing(published).isPresent()
                 || declaration.requests().containsKey(StoreListing.ANNOTATION)) {
             Memories memories = ledger.memories();
@@ -71,6 +77,7 @@ public final class BackupPlanner {
                     .ifPresent(situation -> {
                         actions.addAll(Movers.actions(situation));
                         UndoBackup.creation(situation).ifPresent(actions::add);
+                        UpgradeBackup.creation(situation).ifPresent(actions::add);
                         actions.addAll(BackupRuns.actions(
                                 situation, plan.actions().stream().anyMatch(BackupPlanner::changesServers)));
                     });

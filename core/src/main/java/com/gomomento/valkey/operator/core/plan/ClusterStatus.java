@@ -85,6 +85,9 @@ public record ClusterStatus(
     /** Type of the condition that says why a shared change has not reached the cluster yet. */
     public static final String ROLLOUT_PENDING = "RolloutPending";
 
+    /** The condition that holds once {@code spec.hibernate} has ended all pods. */
+    public static final String HIBERNATING = "Hibernating";
+
     /** Copies its lists. */
     public ClusterStatus {
         conditions = List.copyOf(conditions);

@@ -51,6 +51,7 @@ import com.gomomento.valkey.operator.core.plan.resources.MaxmemoryRule;
 import com.gomomento.valkey.operator.core.plan.resources.ResizeRule;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.Hibernation;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Situation.Basis;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
@@ -67,6 +68,7 @@ import com.gomomento.valkey.operator.core.plan.status.NextSteps;
 import com.gomomento.valkey.operator.core.plan.status.StatusPace;
 import com.gomomento.valkey.operator.core.plan.status.StatusWithoutSpec;
 import com.gomomento.valkey.operator.core.plan.volumes.AppendOnlyFileRule;
+import com.gomomento.valkey.operator.core.plan.volumes.HibernationRule;
 import com.gomomento.valkey.operator.core.plan.volumes.ImageTrialRule;
 import com.gomomento.valkey.operator.core.plan.volumes.InheritanceRule;
 import com.gomomento.valkey.operator.core.plan.volumes.RecoveryRule;
@@ -144,6 +146,7 @@ public final class Planner {
             new Group("Rolling updates and removals", new RollRule(), new RetireRule()),
             // These act only if no rule before them has anything to do.
             new Group("Spreading over Kubernetes nodes", new SpreadRule(), new MoveApartRule()),
+            new Group("Hibernation", new HibernationRule()),
             // It has to know of each planned failover and each deletion of a pod.
             new Group("Primaries that may be cut off", new RequireReplicaRule()),
             new Group("Records of pods", new BudgetRule(), new BookkeepingRule(), new LostWritesRule()),
@@ -170,6 +173,21 @@ public final class Planner {
             // It has to know whether any rule before it has work to do.
             new Group("Room for connections", new ConnectionsRule()),
             new Group("Labels and annotations", new MetadataRule(), new ClusterNoteRule(), new LeftoverRule()));
+
+    /** While the pods end or have ended, only these run. No other rule may take that for an outage, and no volume expires. */
+    private static final Set<Class<? extends Rule>> DURING_HIBERNATION = Set.of(
+            SharedObjectsRule.class,
+            HibernationRule.class,
+            RequireReplicaRule.class,
+            BudgetRule.class,
+            BookkeepingRule.class,
+            PrimaryRouteRule.class,
+            VolumeNotesRule.class,
+            AccessRule.class,
+            StandaloneServicesRule.class,
+            ConnectionRule.class,
+            MetadataRule.class,
+            ClusterNoteRule.class);
 
     private static final List<Rule> RULES =
             GROUPS.stream().flatMap(group -> group.rules().stream()).toList();
@@ -340,7 +358,11 @@ public final class Planner {
         draft.fill().publish(published.flatMap(status -> status.fill()));
         draft.fill().publishRequest(published.flatMap(status -> status.restoreRequest()));
         boolean collected = situation.cluster().kubernetes().isCollected(inForce.declaration());
+        boolean hibernates = Hibernation.holds(situation);
         for (Rule rule : rules) {
+            if (hibernates && !DURING_HIBERNATION.contains(rule.getClass())) {
+                continue;
+            }
             // Slots that have begun to leave a shard go on moving, because no rule repairs the shard that they leave.
             boolean allowed = rule instanceof Rule.Repair || (declared && (valid || rule instanceof RebalanceRule));
             if (allowed && (!collected || rule instanceof TakeoverRule)) {

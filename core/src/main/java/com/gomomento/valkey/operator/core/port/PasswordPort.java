@@ -4,6 +4,8 @@ import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 
 /**
  * Writes the two Secrets of {@code spec.password}. Each write can be repeated. An adapter that has this port also fills
@@ -21,6 +23,17 @@ public interface PasswordPort {
     /** Like {@link #createPassword}, but a Secret that the operator has created earlier gets this password. It refuses any other Secret. */
     default ActionResult keepPassword(ClusterDeclaration owner, SecretText password) {
         return new ActionResult.Rejected("this Kubernetes adapter can't keep a password; write spec.password again");
+    }
+
+    /**
+     * Changes the keys of that Secret which have the passwords of further users. It refuses a Secret that the operator did not create.
+     *
+     * @param added each key's password, which is random if it is empty. A key that exists stays as it is.
+     */
+    default ActionResult changePasswords(
+            ClusterDeclaration owner, SortedMap<String, Optional<SecretText>> added, Set<String> removed) {
+        return new ActionResult.Rejected(
+                "this Kubernetes adapter can't generate the passwords of users; write passwordSecretRefs");
     }
 
     /** Makes the cluster the owner of that Secret, or takes that owner away. It refuses a Secret that the operator did not create. */

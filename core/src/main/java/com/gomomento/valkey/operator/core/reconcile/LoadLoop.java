@@ -15,6 +15,7 @@ import com.gomomento.valkey.operator.core.port.LoadPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.core.reconcile.load.AutoscalingStep;
+import com.gomomento.valkey.operator.core.reconcile.load.SlowCommandLog;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.ServerTargets;
 import java.time.Duration;
@@ -61,6 +62,7 @@ public final class LoadLoop {
         kubernetes.observe(key).ifPresent(cluster -> {
             SortedMap<NodeName, LoadSample> first = earlier;
             SortedMap<NodeName, Utilization> utilization = sample(cluster.present(), now);
+            SlowCommandLog.between(key, first, earlier).forEach(journal::record);
             // If somebody has removed a server's maxmemory by hand, nobody knows how full it is.
             SortedMap<NodeName, Utilization> whole = new TreeMap<>(utilization);
             whole.values().removeIf(sample -> sample.memoryPercent().isEmpty());
@@ -102,7 +104,7 @@ public final class LoadLoop {
                         // Without a limit, the measure is the one core that runs the commands.
                         .map(limits -> limits.cpuMillis() > 0 ? limits.cpuMillis() / 1000.0 : 1.0)
                         .flatMap(cpus -> Utilization.between(first, second, cpus))
-                        .ifPresent(found -> utilization.put(pod.name(), found.withLag(lag)));
+                        .ifPresent(found -> utilization.put(pod.name(), found.withLagBytes(lag)));
             }
         }
         earlier = later;

@@ -72,6 +72,7 @@ record Participant(
      */
     boolean canBegin() {
         return !cluster.paused()
+                && !cluster.hibernate()
                 && status.filter(told -> told.state() != ClusterState.INVALID
                                 || told.condition(ClusterStatus.ROLLOUT_PENDING).isPresent())
                         .isPresent();

@@ -95,7 +95,9 @@ public record Rollouts(SortedMap<ClusterKey, Turn> turns, SortedMap<String, Repo
             return Queue.pending(
                     "NotNow",
                     "a change of its ValkeyConfig or ValkeyImage waits while the cluster is "
-                            + (cluster.cluster().paused() ? "paused" : "Invalid"));
+                            + (cluster.cluster().paused()
+                                    ? "paused"
+                                    : cluster.cluster().hibernate() ? "hibernating" : "Invalid"));
         }
         List<Queue> binding = cluster.order() == RolloutOrder.IMMEDIATE ? List.of() : queues;
         Optional<Condition> stop =

@@ -21,6 +21,7 @@ class BindingTest {
                         ClusterMode.STANDALONE,
                         "shop-primary.shop.svc.cluster.local",
                         6379,
+                        "default",
                         SecretText.of(bytes),
                         authorities)
                 .data();
@@ -54,7 +55,7 @@ class BindingTest {
 
     @Test
     void springLearnsThatAClusterIsSharded() {
-        assertThat(Binding.of(ClusterMode.CLUSTER, "shop", 6379, SecretText.of("word"), Optional.empty())
+        assertThat(Binding.of(ClusterMode.CLUSTER, "shop", 6379, "default", SecretText.of("word"), Optional.empty())
                         .data())
                 .containsEntry("cluster.nodes", "shop:6379");
     }

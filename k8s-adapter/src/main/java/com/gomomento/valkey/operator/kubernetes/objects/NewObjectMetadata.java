@@ -2,11 +2,14 @@ package com.gomomento.valkey.operator.kubernetes.objects;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.objects.Marks;
 import com.gomomento.valkey.operator.core.objects.Metadata;
 import com.gomomento.valkey.operator.core.objects.ObjectRef;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -46,8 +49,16 @@ public final class NewObjectMetadata {
             return common;
         }
         return OwnedObjects.BINDING_TYPE.equals(manifest.get("type"))
-                ? Password.bindingMetadata(owner)
+                ? Password.bindingMetadata(owner, username(manifest))
                 : common.forInternalSecret();
+    }
+
+    private static String username(Map<String, ?> binding) {
+        return new KubeObject(new TreeMap<>(binding))
+                .at("data")
+                .text("username")
+                .map(encoded -> new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8))
+                .orElse(AclUser.DEFAULT);
     }
 
     /** Returns what the core calls a kind; empty for one that the operator never writes. */

@@ -192,7 +192,7 @@ public final class OwnedObjects {
     }
 
     /** Each value has a character for each byte. */
-    private static Map<String, String> encoded(Map<String, String> values) {
+    public static Map<String, String> encoded(Map<String, String> values) {
         SortedMap<String, String> data = new TreeMap<>(values);
         data.replaceAll((_, bytes) -> Base64.getEncoder().encodeToString(bytes.getBytes(StandardCharsets.ISO_8859_1)));
         return data;

@@ -120,7 +120,8 @@ final class BackupDecoder {
                         new RestoreRequest.Attempt(
                                 request.integer("attempt").orElse(0),
                                 request.text("inputs").orElse(""),
-                                request.flag("started"))));
+                                request.flag("started")),
+                        request.text("newest")));
     }
 
     private static SlotSet slots(String text) {

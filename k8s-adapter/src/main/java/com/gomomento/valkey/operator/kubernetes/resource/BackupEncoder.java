@@ -90,6 +90,7 @@ public final class BackupEncoder {
         put(json, "message", text(request.message()));
         put(json, "latest", request.latest().map(Instant::toString));
         put(json, "undoBackup", request.undoBackup());
+        put(json, "newest", request.newest());
         put(json, "checked", text(request.checked()));
         put(json, "failures", positive(request.failures()));
         put(json, "attempt", positive(request.attempt().number()));

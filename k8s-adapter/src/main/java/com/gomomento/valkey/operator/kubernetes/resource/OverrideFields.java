@@ -65,7 +65,7 @@ final class OverrideFields {
                 template(password.object("secret"))));
     }
 
-    private static SecretTemplate template(Fields secret) {
+    static SecretTemplate template(Fields secret) {
         return new SecretTemplate(
                 secret.text("name").filter(name -> !name.isEmpty()),
                 new Metadata(secret.textMap("labels"), secret.textMap("annotations")));

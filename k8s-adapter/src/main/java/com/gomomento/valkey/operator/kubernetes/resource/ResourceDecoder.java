@@ -4,7 +4,9 @@ import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.LoginOptions;
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.declare.Restrictions;
+import com.gomomento.valkey.operator.core.declare.SecretTemplate;
 import com.gomomento.valkey.operator.core.declare.Selector;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
@@ -139,7 +141,9 @@ public final class ResourceDecoder {
                 .generation(object.generation())
                 .deleting(object.deleting())
                 .formedAt(root.object("status").time("formedAt"))
-                .acl(readUsers(spec))
+                .acl(spec.objects("acl").stream()
+                        .map(user -> readUser(user, OverrideFields.template(user.object("secret"))))
+                        .toList())
                 .tlsSecret(readTlsSecret(spec))
                 .zones(placement.texts("zones"))
                 .zoneSpread(placement.word("zoneSpread", Words.ZONE_SPREAD))
@@ -149,6 +153,7 @@ public final class ResourceDecoder {
                         .toList())
                 .podAnnotations(spec.textMap("podAnnotations"))
                 .paused(spec.flag("paused"))
+                .hibernate(spec.flag("hibernate"))
                 .tls(new Tls(
                         spec.object("tls").word("clientAuth", Words.CLIENT_AUTH).orElse(Tls.ClientAuth.NONE),
                         spec.object("tls").flag("certificateUsers")))
@@ -180,10 +185,16 @@ public final class ResourceDecoder {
     }
 
     private static List<UserDeclaration> readUsers(Fields spec) {
-        return spec.objects("acl").stream().map(ResourceDecoder::readUser).toList();
+        return spec.objects("acl").stream()
+                .map(user -> readUser(user, SecretTemplate.NONE))
+                .toList();
     }
 
-    private static UserDeclaration readUser(Fields user) {
+    private static UserDeclaration readUser(Fields user, SecretTemplate secret) {
+        // Applications read a Secret at their start, so its password rotates as that of the user default does.
+        boolean hasSecret = secret.name().isPresent();
+        long grace = user.wholeNumber("passwordGracePeriodSeconds")
+                .orElse(hasSecret ? Password.GENERATED.gracePeriodSeconds() : 0);
         return new UserDeclaration(
                 user.requiredText("username"),
                 user.texts("passwordHashes"),
@@ -204,9 +215,10 @@ public final class ResourceDecoder {
                 !user.has("enabled") || user.flag("enabled"),
                 LoginOptions.DEFAULT
                         .withNoPassword(user.flag("noPassword"))
-                        .withGracePeriodSeconds(
-                                user.wholeNumber("passwordGracePeriodSeconds").orElse(0))
-                        .withKeepConnections(user.flag("keepConnections")));
+                        .withGracePeriodSeconds(grace)
+                        .withKeepConnections(
+                                user.has("keepConnections") ? user.flag("keepConnections") : hasSecret && grace > 0),
+                secret);
     }
 
     static UserDeclaration.SecretKey readSecretKey(Fields secret) {

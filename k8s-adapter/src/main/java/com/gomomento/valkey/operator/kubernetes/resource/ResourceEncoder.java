@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
 
+import com.gomomento.valkey.operator.core.declare.Overrides;
 import com.gomomento.valkey.operator.core.load.Scale;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeId;
@@ -7,6 +8,7 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
+import com.gomomento.valkey.operator.core.observe.Outcomes;
 import com.gomomento.valkey.operator.core.observe.Utilization;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Markers;
@@ -73,7 +75,10 @@ public final class ResourceEncoder {
         putOrNull(json, "binding", status.binding().map(name -> Map.of("name", name)));
         putOrNull(json, "unusedVolumes", StorageFields.json(status.unusedVolumes()));
         BackupEncoder.addTo(json, status);
-        putOrNull(json, "config", status.config().map(RolloutFields::json));
+        Overrides overrides = status.specInForce()
+                .map(stored -> stored.declaration().overrides())
+                .orElse(Overrides.NONE);
+        putOrNull(json, "config", status.config().map(applied -> RolloutFields.json(applied, overrides)));
         putOrNull(json, StoredSpecFields.FIELD, StoredSpecFields.json(status, current));
         json.put("selector", selector(current));
         return json;
@@ -122,6 +127,15 @@ public final class ResourceEncoder {
         json.put("networkInBytesPerSecond", Math.round(sample.networkInBytesPerSecond()));
         json.put("networkOutBytesPerSecond", Math.round(sample.networkOutBytesPerSecond()));
         putOrNull(json, "lagBytes", sample.lagBytes());
+        json.put("connectionsPercent", tenths(sample.connectionsPercent()));
+        json.put("evicts", sample.evicts());
+        Outcomes outcomes = sample.outcomes();
+        json.put("evictedKeys", outcomes.evictedKeys());
+        json.put("refusedConnections", outcomes.refusedConnections());
+        json.put("refusedWrites", outcomes.refusedWrites());
+        putOrNull(json, "hitPercent", outcomes.hitPercent().map(ResourceEncoder::tenths));
+        putOrNull(json, "meanCommandMicros", outcomes.meanMicros().map(ResourceEncoder::tenths));
+        json.put("slowestCommandMicros", outcomes.slowestMicros());
         json.put("sampledAt", time(sample.sampledAt()));
         return Map.of("utilization", json);
     }

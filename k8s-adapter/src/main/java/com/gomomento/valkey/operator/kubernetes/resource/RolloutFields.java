@@ -2,11 +2,13 @@ package com.gomomento.valkey.operator.kubernetes.resource;
 
 import com.gomomento.valkey.operator.core.declare.AppliedConfig;
 import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.Overrides;
 import com.gomomento.valkey.operator.core.declare.RolloutLimits;
 import com.gomomento.valkey.operator.core.declare.SharedConfig;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.Exporter;
+import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.rollout.Report;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,8 +44,8 @@ final class RolloutFields {
                                 image.requiredText("reference"),
                                 image.requiredText("version"),
                                 ResourceDecoder.readModules(image)),
-                        config.text("cpu"),
-                        config.text("memory"),
+                        ofConfig(config, "cpu", "overriddenCpu"),
+                        ofConfig(config, "memory", "overriddenMemory"),
                         pairs(config.texts("directives")),
                         PodFields.exporter(config),
                         pairs(config.texts("sources")),
@@ -53,8 +55,13 @@ final class RolloutFields {
                 config.texts("changes")));
     }
 
+    private static Optional<String> ofConfig(Fields config, String inForce, String overridden) {
+        Optional<String> shown = config.text(inForce);
+        return config.has(overridden) ? config.text(overridden).filter(value -> !value.equals(Resources.NONE)) : shown;
+    }
+
     /** A merge patch replaces a list whole, while it would keep the entries that a map has lost. So maps are written as lines. */
-    static Map<String, Object> json(AppliedConfig applied) {
+    static Map<String, Object> json(AppliedConfig applied, Overrides overrides) {
         SharedConfig config = applied.config();
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("name", config.name());
@@ -71,9 +78,19 @@ final class RolloutFields {
                         .map(module -> Map.of("name", module.name(), "path", module.path(), "args", module.args()))
                         .toList());
         json.put("image", image);
-        json.put("cpu", config.cpu().orElse(null));
+        json.put("cpu", overrides.cpu().or(config::cpu).orElse(null));
         json.put("cpuLimit", config.cpuLimit().map(CpuLimit::word).orElse(null));
-        json.put("memory", config.memory().orElse(null));
+        json.put("memory", overrides.memory().or(config::memory).orElse(null));
+        // People read cpu and memory, and a rollout compares what the ValkeyConfig has said.
+        json.put(
+                "overriddenCpu",
+                overrides.cpu().map(_ -> config.cpu().orElse(Resources.NONE)).orElse(null));
+        json.put(
+                "overriddenMemory",
+                overrides
+                        .memory()
+                        .map(_ -> config.memory().orElse(Resources.NONE))
+                        .orElse(null));
         put(json, "directives", lines(config.directives()));
         json.put("exporter", config.exporter().map(RolloutFields::json).orElse(null));
         put(json, SidecarFields.FIELD, SidecarFields.json(config.sidecars()));

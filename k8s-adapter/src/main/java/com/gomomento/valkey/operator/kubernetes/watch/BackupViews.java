@@ -146,7 +146,9 @@ public final class BackupViews implements AutoCloseable {
     }
 
     private static Duration pause(Mover mover, MoverReport last) {
-        if (last.stage() == MoverReport.Stage.FOLLOWING || last.stage() == MoverReport.Stage.CUTTING_OVER) {
+        if (last.stage() == MoverReport.Stage.FOLLOWING
+                || last.stage() == MoverReport.Stage.SCANNED
+                || last.stage() == MoverReport.Stage.CUTTING_OVER) {
             return mover.cutOver() ? POLL_IN_CUT_OVER : POLL_WHILE_FOLLOWING;
         }
         boolean starts = last.equals(mover.report()) && mover.user() == MoverUser.RESTORE;

@@ -3,6 +3,8 @@ package com.gomomento.valkey.operator.kubernetes.watch;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.declare.UserSecrets;
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.objects.ClusterNote;
 import com.gomomento.valkey.operator.core.objects.Leftover;
@@ -100,7 +102,8 @@ public record ObjectViews(ApiServer api, Mirror mirror, Watches watches) {
     public KubernetesView addTo(KubernetesView view, ClusterDeclaration cluster, Left left) {
         ClusterKey key = cluster.key();
         List<ObjectView.Marked> marked = new ArrayList<>();
-        boolean all = !Password.bindingMetadata(cluster).isEmpty();
+        boolean all = !Password.bindingMetadata(cluster, AclUser.DEFAULT).isEmpty()
+                || !UserSecrets.of(cluster).isEmpty();
         BiConsumer<ResourceKind, Cached<?>> add = (kind, object) -> {
             boolean unwanted = kind == ResourceKind.DISRUPTION_BUDGET && !cluster.managedBudget();
             if (all || unwanted || object.common().isPresent()) {

@@ -1,7 +1,9 @@
 package com.gomomento.valkey.operator.kubernetes.write;
 
+import com.gomomento.valkey.operator.core.access.Binding;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.PasswordPort;
@@ -13,9 +15,14 @@ import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Writes the Secret with a generated password, and the Secret for applications. */
 public record PasswordWriter(OwnedWriter writer) implements PasswordPort {
@@ -35,9 +42,36 @@ public record PasswordWriter(OwnedWriter writer) implements PasswordPort {
     @Override
     public ActionResult keepPassword(ClusterDeclaration owner, SecretText password) {
         ActionResult created = createPassword(owner, Optional.of(password));
-        if (!(created instanceof ActionResult.AlreadyDone)) {
-            return created;
+        return created instanceof ActionResult.AlreadyDone
+                ? change(
+                        owner,
+                        _ -> new HashMap<>(
+                                OwnedObjects.generatedPassword(owner, password).getData()))
+                : created;
+    }
+
+    @Override
+    public ActionResult changePasswords(
+            ClusterDeclaration owner, SortedMap<String, Optional<SecretText>> added, Set<String> removed) {
+        if (added.isEmpty()
+                && writer.fetch(ResourceKind.SECRET, Names.generatedPassword(owner.key()))
+                        .notFound()) {
+            return new ActionResult.AlreadyDone();
         }
+        return change(owner, present -> {
+            SortedMap<String, String> plain = new TreeMap<>();
+            added.forEach((key, known) -> plain.put(
+                    key, known.orElseGet(InternalSecretWriter::password).reveal()));
+            plain.keySet().removeAll(present);
+            Map<String, Object> data = new HashMap<>(OwnedObjects.encoded(plain));
+            // A null removes the key.
+            removed.stream().filter(present::contains).forEach(key -> data.put(key, null));
+            return data;
+        });
+    }
+
+    /** Patches the data of the generated Secret. {@code changes} gets its present keys. */
+    private ActionResult change(ClusterDeclaration owner, Function<Set<String>, Map<String, Object>> changes) {
         ObjectName name = Names.generatedPassword(owner.key());
         Answer answer = writer.fetch(ResourceKind.SECRET, name);
         if (!answer.successful()) {
@@ -48,9 +82,10 @@ public record PasswordWriter(OwnedWriter writer) implements PasswordPort {
             return OwnedWriter.foreign(ResourceKind.SECRET, name);
         }
         Map<String, Object> metadata = Map.of("uid", secret.uid(), "resourceVersion", secret.resourceVersion());
-        Map<String, String> data =
-                OwnedObjects.generatedPassword(owner, password).getData();
-        return writer.merge(ResourceKind.SECRET, name, "", metadata, Map.of("data", data));
+        Map<String, Object> data = changes.apply(secret.texts("data").keySet());
+        return data.isEmpty()
+                ? new ActionResult.AlreadyDone()
+                : writer.merge(ResourceKind.SECRET, name, "", metadata, Map.of("data", data));
     }
 
     @Override
@@ -79,8 +114,11 @@ public record PasswordWriter(OwnedWriter writer) implements PasswordPort {
         ObjectName secret = new ObjectName(owner.key().namespace(), name);
         ActionResult result = writer.apply(ResourceKind.SECRET, owner, OwnedObjects.binding(owner, name, content));
         return result.equals(OwnedWriter.foreign(ResourceKind.SECRET, secret))
-                ? new ActionResult.Rejected("Secret " + name
-                        + " exists and belongs to somebody else; set spec.password.secret.name to another name")
+                ? new ActionResult.Rejected("Secret " + name + " exists and belongs to somebody else; set "
+                        + (Binding.username(content).equals(AclUser.DEFAULT)
+                                ? "spec.password.secret.name"
+                                : "the user's secret.name")
+                        + " to another name")
                 : result;
     }
 

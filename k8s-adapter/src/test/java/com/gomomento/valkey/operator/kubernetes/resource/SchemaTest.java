@@ -60,6 +60,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Compares the shipped schemas with the code. The integration tests check them in a real API server. */
 class SchemaTest {
@@ -228,14 +229,15 @@ class SchemaTest {
         assertThat(role.words("spec.commands[0].access")).isEqualTo(Words.RULE_ACCESS.keySet());
     }
 
-    /** The same code reads the users of a cluster and of a ValkeyConfig. */
+    /** The same code reads the users of a cluster and of a ValkeyConfig. The name of a Secret belongs to one cluster, so only that has {@code secret}. */
     @Test
     void hasTheSameRulesForUsersInAClusterAndInAConfig() {
         String acl = "/schema/openAPIV3Schema/properties/spec/properties/acl/items";
 
-        assertThat(Schema.of(ValkeyKind.CONFIG).version().at(acl))
-                .isNotEmpty()
-                .isEqualTo(Schema.of(ValkeyKind.CLUSTER).version().at(acl));
+        JsonNode ofCluster = Schema.of(ValkeyKind.CLUSTER).version().at(acl).deepCopy();
+        ((ObjectNode) ofCluster.get("properties")).remove("secret");
+
+        assertThat(Schema.of(ValkeyKind.CONFIG).version().at(acl)).isNotEmpty().isEqualTo(ofCluster);
     }
 
     @Test

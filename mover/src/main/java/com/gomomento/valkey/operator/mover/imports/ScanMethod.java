@@ -40,7 +40,7 @@ final class ScanMethod {
                     why + ", and does not follow later writes; stop all writes to the source before the cut-over");
         };
         checkAndReport.run();
-        context.progress().phase(Stage.FOLLOWING);
+        context.progress().phase(Stage.SCANNED);
         waitUntil(context::isCutOverAsked, checkAndReport);
         cutOver(before);
     }

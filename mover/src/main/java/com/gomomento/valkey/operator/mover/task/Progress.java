@@ -126,7 +126,7 @@ public final class Progress {
     /** Reports. It is called once a second, and each line counts the calls, so that the operator sees that the mover lives. */
     public synchronized void tick() {
         report.put("seconds", seconds++);
-        if (phase != Stage.FOLLOWING || ++quietTicks >= TICKS_WHILE_FOLLOWING) {
+        if ((phase != Stage.FOLLOWING && phase != Stage.SCANNED) || ++quietTicks >= TICKS_WHILE_FOLLOWING) {
             write();
         }
     }

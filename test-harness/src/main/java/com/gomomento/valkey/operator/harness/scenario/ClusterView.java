@@ -129,8 +129,16 @@ public record ClusterView(
             return problems;
         }
         boolean active = state.equals("Active");
-        if (active && !message.isEmpty()) {
-            problems.add("Active with the message '" + message + "'");
+        if (active && conditions.contains("Hibernating=True")) {
+            boolean asleep = slotsAssigned == 0
+                    && ready.equals("0/0")
+                    && conditions.containsAll(List.of("Ready=True", "Available=False"));
+            return asleep
+                    ? List.of()
+                    : List.of("hibernates with " + slotsAssigned + " slots, " + ready + " ready and " + conditions);
+        }
+        if (active && message.isEmpty() == conditions.contains("Paused=True")) {
+            problems.add("Active with the message '" + message + "' and " + conditions);
         }
         if (active && (slotsAssigned != ALL_SLOTS || readyNodes != desiredNodes || readyNodes != nodes.size())) {
             problems.add("Active with " + slotsAssigned + " slots, " + readyNodes + " of " + desiredNodes

@@ -122,7 +122,8 @@ class CustomResourcesIT {
                     Optional.of("before"),
                     "abc",
                     1,
-                    new RestoreRequest.Attempt(2, "def", true))))
+                    new RestoreRequest.Attempt(2, "def", true),
+                    Optional.of("monday"))))
             .fill(Optional.of(new Fill(
                     MoverUser.RESTORE,
                     Optional.of(new Fill.Lost(SlotSet.share(1, 2), List.of(new ShardId(1)))),

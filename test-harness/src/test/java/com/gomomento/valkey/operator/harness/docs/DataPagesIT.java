@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.harness.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.harness.scenario.Binding;
 import com.gomomento.valkey.operator.harness.scenario.Door;
 import com.gomomento.valkey.operator.harness.scenario.LeavesOperatorAlone;
 import com.gomomento.valkey.operator.harness.scenario.Manifests;
@@ -18,6 +19,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,7 +46,7 @@ class DataPagesIT {
     }
 
     @Test
-    void tlsIsTurnedOnAndOffByImports(Scenario scenario, @TempDir Path folder)
+    void importsTurnTlsOnAndOffAndGoToShards(Scenario scenario, @TempDir Path folder)
             throws IOException, InterruptedException {
         String config = catalogConfig(scenario);
         Path shop = Files.writeString(
@@ -53,9 +55,22 @@ class DataPagesIT {
         scenario.handle("shop-valkey").awaitState("Active", FORMED);
         asApplication("shop-valkey", scenario).writeCanaries();
 
+        Binding old = new Binding(scenario, "shop-valkey");
+        String password = old.value("password");
+        String role = Stream.of(Files.readString(Pages.ROOT.resolve("deploy/catalog.yaml"))
+                        .split("\n---\n"))
+                .filter(object -> object.contains("name: import-source\n"))
+                .findFirst()
+                .orElseThrow();
+        Path roleFile = Files.writeString(folder.resolve("role.yaml"), here(role, config, scenario));
+        scenario.bench().kubectl().run("apply", "-f", roleFile.toString());
+
         follow(Pages.blocks(TLS_SWITCH), config, scenario, folder);
 
-        asApplication("shop-plain", scenario).canaries().assertAll();
+        scenario.bench().kubectl().run("delete", "-f", roleFile.toString());
+        assertThat(new Binding(scenario, "shop-sharded").value("password")).isEqualTo(password);
+
+        asApplication("shop-sharded", scenario).canaries().assertAll();
     }
 
     /** Stands for the catalog's ValkeyConfig. A default would also reach the scenarios that run beside this one. */
@@ -108,6 +123,7 @@ class DataPagesIT {
 
     private static String here(String text, String config, Scenario scenario) {
         return text.replaceAll("(?<=namespace: |-n |\\.)default\\b", scenario.namespace())
+                .replace("import-source", scenario.namespace() + "-import-source")
                 .replaceAll("(?s)(kind: ValkeyCluster\n.*?\nspec:\n)", "$1  configRef: " + config + "\n");
     }
 }

@@ -128,10 +128,12 @@ final class ImportGround implements AutoCloseable {
         return mover;
     }
 
-    /** Starts a mover, and waits for its phase Following. */
+    /** Starts a mover, and waits for its phase Following, or for Scanned. */
     Mover follow(ObjectNode task) {
         Mover mover = start(task);
-        mover.await("Following", report -> report.path("phase").asString().equals("Following"));
+        mover.await(
+                "Following or Scanned",
+                report -> report.path("phase").asString().matches("Following|Scanned"));
         return mover;
     }
 

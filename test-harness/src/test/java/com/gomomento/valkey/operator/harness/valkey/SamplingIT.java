@@ -1,10 +1,13 @@
 package com.gomomento.valkey.operator.harness.valkey;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.LoadSample;
+import com.gomomento.valkey.operator.core.observe.Outcomes;
+import com.gomomento.valkey.operator.core.observe.SlowCommand;
 import com.gomomento.valkey.operator.core.observe.Utilization;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
@@ -91,6 +94,38 @@ class SamplingIT {
                     .isLessThan(900_000L);
             assertThat(Utilization.between(later.get(1), sample(port, all.get(1)), 1))
                     .isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void countsWhatClientsSuffer(Release release) {
+        try (ValkeyServers servers = new ValkeyServers().with("slowlog-log-slower-than 0");
+                GlideValkeyPort port = new GlideValkeyPort()) {
+            ValkeyServer server = servers.start(release);
+            new TestCluster(port, List.of(server)).form(1);
+            try (RespConnection client = server.connect(ValkeyServers.TESTER, ValkeyServers.TESTER_PASSWORD)) {
+                client.call("CLIENT", "SETNAME", "shop");
+                client.call("SET", "customer", "secret");
+                LoadSample earlier = sample(port, server);
+                client.call("GET", "customer");
+                client.call("GET", "nobody");
+                client.call("CONFIG", "SET", "maxmemory", "1");
+                client.call("set", "customer", "other");
+
+                LoadSample later = sample(port, server);
+
+                Outcomes outcomes =
+                        Utilization.between(earlier, later, 1).orElseThrow().outcomes();
+                assertThat(outcomes.hitPercent()).contains(50.0);
+                assertThat(outcomes.refusedWrites()).isEqualTo(1);
+                assertThat(outcomes.calls()).isEqualTo(2);
+                assertThat(outcomes.slowCommands())
+                        .extracting(SlowCommand::name, SlowCommand::clientName)
+                        .containsExactly(tuple("GET", "shop"), tuple("GET", "shop"));
+                assertThat(later.toString()).doesNotContain("customer", "secret");
+                assertThat(later.connectionsPercent()).isBetween(0.001, 1.0);
+            }
         }
     }
 

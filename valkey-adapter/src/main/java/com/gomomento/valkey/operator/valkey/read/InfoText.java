@@ -118,7 +118,7 @@ public final class InfoText {
                         .withSnapshotFailed(find("rdb_last_bgsave_status").equals(Optional.of("err"))));
     }
 
-    private ClientCounts clients() throws MalformedReply {
+    ClientCounts clients() throws MalformedReply {
         return new ClientCounts(
                 orZero("connected_clients") + orZero("connected_slaves") + orZero("cluster_connections"),
                 orZero("evicted_clients") + orZero("client_output_buffer_limit_disconnections"));

@@ -16,7 +16,18 @@ public final class LoadReader {
 
     /** The questions for one round trip. */
     public static final List<List<String>> QUESTIONS = List.of(
-            List.of("INFO", "server", "clients", "memory", "cpu", "stats", "replication", "commandstats", "keyspace"));
+            List.of(
+                    "INFO",
+                    "server",
+                    "clients",
+                    "memory",
+                    "cpu",
+                    "stats",
+                    "replication",
+                    "commandstats",
+                    "errorstats",
+                    "keyspace"),
+            OutcomesReader.SLOW_LOG);
 
     private static final Pattern CALLS = Pattern.compile("calls=(\\d{1,18})");
 
@@ -35,6 +46,7 @@ public final class LoadReader {
             long exported = info.orZero("total_net_cluster_slot_export_bytes");
             long input = info.count("total_net_input_bytes") - info.orZero("total_net_repl_input_bytes") - imported;
             long output = info.count("total_net_output_bytes") - info.orZero("total_net_repl_output_bytes") - exported;
+            long most = info.orZero("maxclients");
             return Optional.of(new LoadSample(
                     info.text("run_id"),
                     takenAt,
@@ -49,7 +61,9 @@ public final class LoadReader {
                     role,
                     imported + calls(info, "restore-asking"),
                     info.orZero("master_repl_offset"),
-                    WorkReader.read(info)));
+                    WorkReader.read(info),
+                    most == 0 ? 0 : 100.0 * info.clients().connections() / most,
+                    OutcomesReader.read(info, replies.getLast())));
         } catch (MalformedReply | IllegalArgumentException e) {
             // A sample refuses sums that have overflowed.
             return Optional.empty();

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
+import com.gomomento.valkey.operator.core.plan.situation.Hibernation;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.time.Duration;
@@ -39,6 +40,9 @@ final class BackupStart {
         }
         if (Filling.of(situation).isPresent()) {
             return waitsUntil("the " + Filling.of(situation).get().user().purpose() + " is over");
+        }
+        if (Hibernation.holds(situation)) {
+            return waitsUntil("spec.hibernate is false");
         }
         Optional<MoverShards> shards = MoverShards.of(SlotSet.ALL, situation);
         if (shards.isEmpty() || !situation.hasBeenActive()) {

@@ -29,6 +29,7 @@ final class BackupWords {
             case CHECKING -> counts.bytes() == 0 ? "preparing" : amount + " checked";
             case COPYING -> amount + " copied";
             case FOLLOWING -> counts.lagBytes() + " bytes behind, ready for the cut-over";
+            case SCANNED -> "scanned once; later writes to the source do not arrive";
             case CUTTING_OVER -> "cutting over";
             case COMPLETED, FAILED, REFUSED -> "ended";
         };

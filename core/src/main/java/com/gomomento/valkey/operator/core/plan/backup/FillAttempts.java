@@ -91,8 +91,12 @@ record FillAttempts(FillSource.Known source, Optional<MoverShards> shards, Situa
         String progress = source.what() + ", " + BackupWords.progress(report);
         return switch (report.stage()) {
             case STARTING, CHECKING, COPYING -> counted.in(Fill.State.RUNNING, progress);
-            case FOLLOWING, CUTTING_OVER ->
-                counted.in(Fill.State.FOLLOWING, progress).with(recovered(fill.attempt()));
+            case SCANNED -> counted.in(Fill.State.SCANNED, progress).with(recovered(fill.attempt()));
+            // A scan cuts over without ever following.
+            case CUTTING_OVER ->
+                counted.in(fill.state().hasFirstCopy() ? fill.state() : Fill.State.RUNNING, progress)
+                        .with(recovered(fill.attempt()));
+            case FOLLOWING -> counted.in(Fill.State.FOLLOWING, progress).with(recovered(fill.attempt()));
             case FAILED -> failed(counted, report.message());
             // The result counts only while all primaries answer, and so are known to be the same.
             case COMPLETED -> shards.isEmpty() ? fill : completed(counted.in(Fill.State.COMPLETED, report.message()));

@@ -162,7 +162,7 @@ public final class FillRule implements Rule.Repair {
             return;
         }
         // An import may follow for days, and each step asks the closed servers for their users.
-        boolean idles = fill.state() == Fill.State.FOLLOWING && !Movers.isToCutOver(situation);
+        boolean idles = fill.state().hasFirstCopy() && !Movers.isToCutOver(situation);
         boolean soon = !idles && (fill.needsMover() || fill.attempt().retryAt().isPresent());
         draft.wakeWithin(soon ? POLL : POLL.multipliedBy(5));
         Stream.of(BackupAction.Start.key(fill.user()), BackupAction.CutOver.KEY)

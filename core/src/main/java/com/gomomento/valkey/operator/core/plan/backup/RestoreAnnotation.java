@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
  * only for one UID, only near its time, and only if that time is later than all before.
  */
 final class RestoreAnnotation {
-    private static final Pattern FORM = Pattern.compile("[a-z0-9][a-z0-9.-]{0,252}\\s+(\\S{1,64})\\s+(\\S{1,64})");
+    private static final Pattern FORM =
+            Pattern.compile("(?:source/@newest|(?:source/)?[a-z0-9][a-z0-9.-]{0,252})\\s+(\\S{1,64})\\s+(\\S{1,64})");
     static final Duration VALID_FOR = Duration.ofHours(1);
     private static final int SHOWN = 120;
 

@@ -2,12 +2,14 @@ package com.gomomento.valkey.operator.core.plan.backup;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
+import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.situation.BackupSources;
@@ -49,8 +51,18 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
         if (situation.spec().backup().isEmpty()) {
             return Optional.of("the present data is backed up first, so set spec.backup.store and ask again");
         }
+        if (request.isFromSource() && source().isEmpty()) {
+            return Optional.of(
+                    "the cluster names no store that it was made from; keep spec.bootstrap.restore.store in its manifest");
+        }
         return named().filter(backup -> !backup.isGood())
                 .map(backup -> "ValkeyBackup " + backup.name() + " is not Completed, or has expired");
+    }
+
+    private Optional<Store> source() {
+        return request.isFromSource() && situation.spec().bootstrap().orElse(null) instanceof Bootstrap.FromStore made
+                ? Optional.of(made.store())
+                : Optional.empty();
     }
 
     private Optional<Backup> named() {
@@ -59,7 +71,7 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
                 .kubernetes()
                 .backups()
                 .requested()
-                .filter(backup -> backup.name().equals(request.backup()));
+                .filter(backup -> !request.isFromSource() && backup.name().equals(request.backup()));
     }
 
     private Optional<MoverShards> shards() {
@@ -72,11 +84,12 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
                 .flatMap(_ -> MoverShards.of(SlotSet.ALL, situation));
     }
 
-    /** Returns the job for a ValkeyBackup of the request's name, or else for that folder of the cluster's store. */
+    /** Returns the job for a ValkeyBackup of the request's name, or else for that folder of the cluster's store or of its source. */
     MoverTask.Restore job() {
         Optional<Backup> named = named();
         return new MoverTask.Restore(
                 named.map(backup -> Expiry.store(backup, situation.spec()))
+                        .or(this::source)
                         .orElseGet(() -> situation.spec().backup().orElseThrow().store()),
                 Optional.of(request.backup()),
                 named.map(backup -> backup.note().original().orElse(backup.uid())),
@@ -129,16 +142,19 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
         }
         MoverReport report = mover.get().reportAt(situation.now());
         return switch (report.stage()) {
-            case COMPLETED ->
-                request.in(RestoreRequest.State.CHECKING, "backup " + request.backup() + " can be read and fits")
-                        .afterCheck(inputs, Optional.empty(), 0);
+            case COMPLETED -> new RestoreCheck(request.withFound(report.backup()), situation).passed();
             case REFUSED -> RestoreRequestRule.failed(request, report.message());
             case FAILED -> failedOnce(report.message());
-            case STARTING, CHECKING, COPYING, FOLLOWING, CUTTING_OVER ->
+            case STARTING, CHECKING, COPYING, FOLLOWING, SCANNED, CUTTING_OVER ->
                 QuotaRoom.isNeeded(situation)
                         ? failedOnce(QuotaRoom.GAVE_WAY)
                         : request.in(RestoreRequest.State.CHECKING, what + ", " + BackupWords.progress(report));
         };
+    }
+
+    private RestoreRequest passed() {
+        return request.in(RestoreRequest.State.CHECKING, "backup " + request.backup() + " can be read and fits")
+                .afterCheck(inputs().orElseThrow(), Optional.empty(), 0);
     }
 
     private RestoreRequest failedOnce(String why) {

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.pods;
 
+import com.gomomento.valkey.operator.core.access.Binding;
 import com.gomomento.valkey.operator.core.objects.Marks;
 import com.gomomento.valkey.operator.core.objects.Metadata;
 import com.gomomento.valkey.operator.core.objects.ObjectRef;
@@ -64,9 +65,10 @@ public final class MetadataRule implements Rule.Change {
         if (object.kind() != ObjectRef.Kind.SECRET) {
             return situation.spec().commonMetadata();
         }
-        return situation.cluster().kubernetes().details().bindings().containsKey(object.name())
-                ? situation.spec().bindingMetadata()
-                : situation.spec().commonMetadata().forInternalSecret();
+        return Optional.ofNullable(
+                        situation.cluster().kubernetes().details().bindings().get(object.name()))
+                .map(secret -> situation.spec().bindingMetadata(Binding.username(secret)))
+                .orElseGet(() -> situation.spec().commonMetadata().forInternalSecret());
     }
 
     /** Returns what another rule writes to this object. */

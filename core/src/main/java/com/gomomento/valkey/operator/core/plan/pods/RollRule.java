@@ -19,6 +19,7 @@ import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.MoverWaits;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.UpgradeBackup;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import java.util.Comparator;
@@ -33,7 +34,7 @@ import java.util.Optional;
  *
  * <p>Evidence: the shard is in order, apart from what a replacement mends. Nothing else is being replaced, no slots move, the
  * cluster has a quorum, the data fits, no new sidecar keeps exiting, and no backup waits or runs. One of the {@link UnwritablePods} counts as
- * out of date.
+ * out of date. An upgrade that can't be undone has its {@link UpgradeBackup}.
  *
  * <p>Guard: the name derives from the old member, so deciding twice creates one.
  *
@@ -154,7 +155,7 @@ public final class RollRule implements Rule.Change {
             Optional<WaitsUntil> obstacle = FreeDiskSpace.obstacleToCopy(shard, situation)
                     .or(() -> ViewAgreement.obstacle(shard, next, situation));
             if (obstacle.isEmpty() && isNeitherDrainedNorDamaged(shard, situation)) {
-                obstacle = BackupSources.awaited(situation);
+                obstacle = UpgradeBackup.obstacle(situation).or(() -> BackupSources.awaited(situation));
             }
             if (obstacle.isEmpty()) {
                 if (NewMembers.mustWait(shard, situation, draft)) {

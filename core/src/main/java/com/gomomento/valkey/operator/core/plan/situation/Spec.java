@@ -140,9 +140,9 @@ public final class Spec {
         return declared.conventions().usable().common();
     }
 
-    /** Returns the labels and annotations of the Secret for applications. */
-    public Metadata bindingMetadata() {
-        return Password.bindingMetadata(declared);
+    /** Returns the labels and annotations of the Secret with this user's login. */
+    public Metadata bindingMetadata(String username) {
+        return Password.bindingMetadata(declared, username);
     }
 
     /** Returns the name of the Secret from which applications read now; empty if there is none. */
@@ -153,6 +153,11 @@ public final class Spec {
     /** False if {@code disruptionBudget} is {@code None}. */
     public boolean hasManagedBudget() {
         return declared.managedBudget();
+    }
+
+    /** Returns what the user asks for. {@link Hibernation#holds} says whether the pods end now. */
+    public boolean hibernate() {
+        return declared.hibernate() && storage().isPresent();
     }
 
     public boolean paused() {

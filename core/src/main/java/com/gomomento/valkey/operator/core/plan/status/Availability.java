@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.BusyScripts;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.Hibernation;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,9 @@ final class Availability {
     private Availability() {}
 
     static ClusterStatus.Condition of(Situation situation, Draft draft) {
+        if (Hibernation.holds(situation) && !situation.cluster().servedSlots().equals(SlotSet.ALL)) {
+            return no(ClusterStatus.HIBERNATING, "spec.hibernate is true");
+        }
         boolean standalone = situation.spec().isStandalone();
         Optional<Fill> closing = draft.fill().next().filter(Fill::isUnfinished).or(() -> Filling.of(situation));
         if (closing.isPresent()) {

@@ -93,6 +93,15 @@ final class BackupHealth {
         if (failure.isPresent()) {
             return Optional.of(failing("Failed", failure.get()));
         }
+        // The backup that has fallen due during a hibernation is created in the step that ends it.
+        if (situation.spec().hibernate()
+                || situation
+                        .cluster()
+                        .published()
+                        .flatMap(status -> status.condition(ClusterStatus.HIBERNATING))
+                        .isPresent()) {
+            return Optional.empty();
+        }
         return overdue(spec, view.get(), situation.now())
                 .or(() -> summary.flatMap(BackupSummary::next).flatMap(due -> missed(due, situation)))
                 .map(sentence -> failing("Overdue", sentence));

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
-import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -42,10 +41,8 @@ public final class LongWait {
     /** Returns since when the reasons are unchanged. Empty if the cluster is paused, Invalid or ready for a cut-over: its user knows of that wait. */
     public static Map<List<String>, Instant> waits(Situation situation, Draft draft) {
         List<Reason> reasons = counted(situation, draft.reasons());
-        boolean follows = draft.fill()
-                .next()
-                .filter(fill -> fill.state() == Fill.State.FOLLOWING)
-                .isPresent();
+        boolean follows =
+                draft.fill().next().filter(fill -> fill.state().hasFirstCopy()).isPresent();
         if (!follows
                 && !reasons.isEmpty()
                 && reasons.stream()

@@ -15,6 +15,7 @@ import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.MemoryRisk;
+import com.gomomento.valkey.operator.core.plan.situation.Hibernation;
 import com.gomomento.valkey.operator.core.plan.situation.MemberLifecycle;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.state.ClusterStates;
@@ -58,7 +59,8 @@ public final class NextStatus {
                 .shards(serving)
                 .nodes(nodes)
                 .readyNodes(ready)
-                .desiredNodes(situation.spec().members())
+                .desiredNodes(
+                        Hibernation.isReached(situation) ? 0 : situation.spec().members())
                 .slotsAssigned(situation.missing().servedInAll().size())
                 .version(Optional.of(version(situation)))
                 .endpoint(situation
@@ -97,7 +99,9 @@ public final class NextStatus {
     private static ClusterState state(Situation situation, Draft draft) {
         boolean hasInvalidInput = draft.reasons().stream().anyMatch(reason -> reason.kind() == Reason.Kind.INPUT);
         boolean cannotStart = creationFailure(situation, draft).isPresent();
-        boolean matchesSpec = draft.reasons().isEmpty() && situation.formed() && situation.complete();
+        boolean matchesSpec = draft.reasons().isEmpty()
+                && situation.formed()
+                && (situation.complete() || Hibernation.isReached(situation));
         boolean hasServed = situation.hasBeenActive() && !draft.fill().isBootstrapping();
         return ClusterStates.next(
                 situation.cluster().published().map(ClusterStatus::state),
@@ -167,6 +171,7 @@ public final class NextStatus {
         List<Condition> conditions =
                 new ArrayList<>(all.flatMap(Optional::stream).toList());
         conditions.addAll(MachineConditions.of(situation, state, draft.reasons()));
+        conditions.addAll(Standstill.of(situation));
         // It is the last, because users' commands may rely on the places of the others.
         conditions.add(Availability.of(situation, draft));
         return conditions;

@@ -28,7 +28,7 @@ final class StatusMessage {
 
     static String of(Situation situation, ClusterState state, Draft draft) {
         if (draft.reasons().isEmpty()) {
-            return "";
+            return Standstill.message(situation);
         }
         List<Reason> problems = draft.reasons().stream()
                 .filter(reason -> reason.kind() != Reason.Kind.PROGRESS)

@@ -54,7 +54,7 @@ public record StatusPace(ClusterStatus status, Instant at) {
 
     /** Returns the fill without its progress. */
     private static Fill withoutProgress(Fill fill) {
-        return fill.in(fill.state() == Fill.State.FOLLOWING ? Fill.State.RUNNING : fill.state(), "")
+        return fill.in(fill.state().hasFirstCopy() ? Fill.State.RUNNING : fill.state(), "")
                 .with(MoverReport.Progress.NONE);
     }
 }

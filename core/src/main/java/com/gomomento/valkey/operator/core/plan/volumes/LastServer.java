@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.Volumes;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.Hibernation;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -67,7 +68,8 @@ final class LastServer {
             notes.put(CLOSED, closed ? "true" : "");
         }
         String plan = owner.map(primary -> primary.id().value()).orElse(NO_SLOTS);
-        if (!isLeaving(member, draft)) {
+        // A hibernation gives no receipt, because the volumes are then the only copies.
+        if (!isLeaving(member, draft) || Hibernation.holds(situation)) {
             notes.put(LEAVES, "");
         } else if (onlyCopies || member.ownsSlots()) {
             notes.put(LEAVES, onlyCopies ? plan : ORDERED);
@@ -90,7 +92,7 @@ final class LastServer {
             // Only the mover can have written to it since, and the mover begins anew with the next primary.
             notes.put(Finding.ANNOTATION, Finding.COMPARED.name());
         }
-        if (!VolumeNotes.has(volume, LEAVES) && isBeingDeleted(volume, situation)) {
+        if (!VolumeNotes.has(volume, LEAVES) && isBeingDeleted(volume, situation) && !Hibernation.holds(situation)) {
             notes.put(LEAVES, ORDERED);
         }
         // A silent primary may be taking writes behind a network partition. So may a silent replica, if most primaries

@@ -159,8 +159,7 @@ public final class Execution {
         for (KubernetesAction.DeletePod deletion : deletions) {
             ActionResult outcome = emptyShards.guard(
                     deletion.name(),
-                    () -> finalCheck
-                            .refusal(deletion)
+                    () -> (cluster.hibernate() ? finalCheck.refusalToHibernate(deletion) : finalCheck.refusal(deletion))
                             .orElseGet(() -> kubernetes
                                     .execute(cluster, List.of(deletion))
                                     .getFirst()));

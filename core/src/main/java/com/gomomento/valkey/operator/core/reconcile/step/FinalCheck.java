@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import java.time.Duration;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>A pod is deleted only if its server owns no slot. A replica may have been elected meanwhile, and Kubernetes can't check
- *       slots.
+ *       slots. A hibernation also ends primaries, if their volumes have their data.
  *   <li>A volume is deleted only if the primaries that have newer data are still there.
  *   <li>Slots are claimed only if no node has them. Another operator may have let another node claim them meanwhile. The claimant
  *       is new, so it has not heard of that. A watch that lags may still show the other node's pod as pending.
@@ -85,6 +86,26 @@ public record FinalCheck(Observation observation, SortedMap<NodeName, Target> ta
         // received the only copy that is left. Mostly it is neither, so nothing is reported: the next observation
         // decides.
         return hasPrimary(before) == hasPrimary(there) ? Optional.empty() : Optional.of(new ActionResult.AlreadyDone());
+    }
+
+    /**
+     * Like {@link #refusal}, for a cluster that is to hibernate. A server that the plan has known as a primary may end with its slots, if its
+     * volume still has all its data.
+     */
+    Optional<ActionResult> refusalToHibernate(KubernetesAction.DeletePod delete) {
+        Target target = targets.get(delete.name());
+        if (target == null
+                || !(observation.report(delete.name()) instanceof NodeReport.Reachable before)
+                || before.self().slots().isEmpty()) {
+            return refusal(delete);
+        }
+        boolean isOnDisk = valkey.recheck(List.of(target)).get(delete.name()) instanceof NodeReport.Reachable there
+                && there.load()
+                        .details()
+                        .appendOnlyFile()
+                        .filter(AppendOnlyFile::isComplete)
+                        .isPresent();
+        return isOnDisk ? Optional.empty() : Optional.of(new ActionResult.AlreadyDone());
     }
 
     /** True if a server that answers believes that this member owns slots. */

@@ -2,10 +2,14 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.access.Binding;
 import com.gomomento.valkey.operator.core.access.BusPolicy;
+import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
 import com.gomomento.valkey.operator.core.declare.DefaultConfig;
 import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.declare.UserDeclaration;
+import com.gomomento.valkey.operator.core.declare.UserSecrets;
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.Addresses;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SecretText;
@@ -13,6 +17,7 @@ import com.gomomento.valkey.operator.core.objects.ClusterNote;
 import com.gomomento.valkey.operator.core.objects.Marks;
 import com.gomomento.valkey.operator.core.objects.ObjectRef;
 import com.gomomento.valkey.operator.core.objects.ObjectView;
+import com.gomomento.valkey.operator.core.observe.ViewDetails;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ObjectAction;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
@@ -27,6 +32,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -69,6 +76,7 @@ public final class FirstChoices {
                 choices.notePassword();
             }
             kubernetes.passwords().ifPresent(choices::createPassword);
+            kubernetes.passwords().ifPresent(choices::addUserPasswords);
         }
         return new Result(choices.cluster, choices.ledger);
     }
@@ -152,7 +160,7 @@ public final class FirstChoices {
             }
         } else if (Password.isRuledOut(owner, cluster.catalog())) {
             // The Secret for applications goes once that spec is in force.
-            if (noted && cluster.view().details().bindings().isEmpty()) {
+            if (noted && cluster.view().details().bindingsOf(AclUser.DEFAULT).isEmpty()) {
                 imply(Optional.empty());
             }
         } else if (!noted && needsPassword() && keepOwnPassword()) {
@@ -214,7 +222,8 @@ public final class FirstChoices {
     private void createPassword(PasswordPort port) {
         ClusterDeclaration owner = cluster.declaration();
         String name = Password.generatedSecret(owner.key());
-        if (!generates(Password.of(owner, cluster.catalog()))
+        if (!(generates(Password.of(owner, cluster.catalog()))
+                        || !UserSecrets.withGeneratedPassword(owner).isEmpty())
                 || cluster.catalog().secrets().containsKey(name)
                 || cluster.catalog().tenant().unreadSecret(name).isPresent()) {
             return;
@@ -234,6 +243,37 @@ public final class FirstChoices {
                     "creating Secret with generated password",
                     "restored",
                     known.isPresent()));
+        }
+    }
+
+    /** A password that somebody has deleted is restored from the user's own Secret, because applications still use it. */
+    private void addUserPasswords(PasswordPort port) {
+        ClusterDeclaration owner = cluster.declaration();
+        Catalog.Secret generated = cluster.catalog().secrets().get(Password.generatedSecret(owner.key()));
+        ViewDetails objects = cluster.view().details();
+        SortedMap<String, Optional<SecretText>> missing = new TreeMap<>();
+        for (UserDeclaration user : UserSecrets.withGeneratedPassword(owner)) {
+            String key = UserSecrets.generated(owner.key(), user.username()).key();
+            if (generated != null && !generated.data().containsKey(key)) {
+                missing.put(
+                        key,
+                        objects.bindingsOf(user.username()).stream()
+                                .flatMap(name ->
+                                        Optional.ofNullable(objects.bindings().get(name))
+                                                .flatMap(Binding::password)
+                                                .stream())
+                                .findFirst());
+            }
+        }
+        if (!missing.isEmpty()
+                && isApplied(write(creation(owner.key()), () -> port.changePasswords(owner, missing, Set.of())))) {
+            journal.record(ActionJournal.of(
+                    Journal.Level.INFO,
+                    owner.key(),
+                    ActionJournal.ACL,
+                    "adding generated passwords of users",
+                    "keys",
+                    String.join(",", missing.keySet())));
         }
     }
 

@@ -54,8 +54,11 @@ public final class TurningPoints {
     }
 
     private static boolean isWarning(ClusterStatus.Condition condition) {
-        return !condition.type().equals(ClusterStatus.ROLLOUT_PENDING)
-                || condition.reason().equals(Turn.STOPPED);
+        return switch (condition.type()) {
+            case ClusterStatus.ROLLOUT_PENDING -> condition.reason().equals(Turn.STOPPED);
+            case ClusterStatus.HIBERNATING -> false;
+            default -> true;
+        };
     }
 
     /** A new cluster has the Event Formed instead. */
@@ -65,6 +68,7 @@ public final class TurningPoints {
         }
         return before.condition(ClusterStatus.AVAILABLE)
                 .flatMap(was -> after.condition(ClusterStatus.AVAILABLE).filter(now -> now.holds() != was.holds()))
+                .filter(now -> !now.reason().equals(ClusterStatus.HIBERNATING))
                 .map(now -> now.holds()
                         ? new ClusterEvent(false, ClusterStatus.AVAILABLE, "clients are served again")
                         : new ClusterEvent(
@@ -99,7 +103,9 @@ public final class TurningPoints {
     }
 
     private static Optional<ClusterEvent> ofState(ClusterState before, ClusterStatus after) {
-        if (before == after.state()) {
+        if (before == after.state()
+                || (after.state() == ClusterState.ACTIVE
+                        && after.condition(ClusterStatus.HIBERNATING).isPresent())) {
             return Optional.empty();
         }
         return switch (after.state()) {

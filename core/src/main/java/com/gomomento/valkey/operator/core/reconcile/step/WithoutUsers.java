@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
 import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.declare.StoredSpec;
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
@@ -58,7 +59,7 @@ public enum WithoutUsers {
     /** True if applications may rely on a password of the user {@code default}. */
     static boolean hasHadPassword(Present cluster) {
         return cluster.declaration().requests().containsKey(Password.IMPLIED)
-                || !cluster.view().details().bindings().isEmpty()
+                || !cluster.view().details().bindingsOf(AclUser.DEFAULT).isEmpty()
                 || lastValid(cluster).flatMap(ClusterDeclaration::password).isPresent();
     }
 

@@ -15,7 +15,8 @@ import java.util.TreeMap;
  * S18: a status may turn Active only if the cluster matched its spec within the last 25 s. It need not match at this
  * very moment. Slow calls may lie between an observation and the status that results from it.
  *
- * <p>That is promised in tier 1, because a second fault can hide the first from an operator. In no tier is a status Active but not Available.
+ * <p>That is promised in tier 1, because a second fault can hide the first from an operator. In no tier is a status Active but not Available,
+ * unless its cluster hibernates.
  */
 public final class HonestStatus extends Invariant implements Goal.Witness {
 
@@ -107,6 +108,7 @@ public final class HonestStatus extends Invariant implements Goal.Witness {
         Optional<ClusterStatus> status = after.cluster().status();
         check(
                 status.filter(HonestStatus::active)
+                        .filter(told -> !hibernates(told))
                         .flatMap(told -> told.condition(ClusterStatus.AVAILABLE))
                         .filter(available -> !available.holds())
                         .isEmpty(),
@@ -126,12 +128,23 @@ public final class HonestStatus extends Invariant implements Goal.Witness {
         if (said.observedGeneration() < after.cluster().generation() || unheard || truth().tier() != Tier.ONE) {
             return;
         }
+        if (hibernates(said)) {
+            check(
+                    truth().hibernates(after.uid())
+                            && truth().roster().existing(after.uid()).stream().noneMatch(truth()::podStays),
+                    after.key() + " says that it hibernates, but it has a pod or was not asked to");
+            return;
+        }
         note(after);
         long lastGood = lastGoodMillis.getOrDefault(key(after), Long.MIN_VALUE / 2);
         check(
                 truth().timeline().nowMillis() - lastGood <= SHORTLY_MILLIS,
                 after.key() + " turned Active without matching its spec: "
                         + members(after).orElse("nothing is wrong"));
+    }
+
+    private static boolean hibernates(ClusterStatus status) {
+        return status.condition(ClusterStatus.HIBERNATING).isPresent();
     }
 
     static boolean active(ClusterStatus status) {

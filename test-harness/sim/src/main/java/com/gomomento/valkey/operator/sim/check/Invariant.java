@@ -105,6 +105,16 @@ public abstract class Invariant {
      * Returns the process in the pod that an operator deletes with this write. Returns empty for other writes, if the pod was Terminating already, and if the user has given it up.
      */
     protected final Optional<Roster.Instance> deleted(WriteListener.Verb verb, Stored before) {
+        return ended(verb, before).filter(process -> !isPutToSleep(process));
+    }
+
+    /** True if a process has a volume, and its cluster hibernates. {@link OrderlySleep} judges the deletion of its pod. */
+    final boolean isPutToSleep(Roster.Instance process) {
+        return truth.hibernates(process.clusterUid()) && process.disk().isPresent();
+    }
+
+    /** Like {@link #deleted}, but also in a hibernation. */
+    final Optional<Roster.Instance> ended(WriteListener.Verb verb, Stored before) {
         // A kubelet ends the server of a Failed pod as soon as it can, whether the pod is deleted or not.
         return verb == WriteListener.Verb.DELETE
                         && before.key().kind() == Kind.POD

@@ -55,6 +55,7 @@ public final class Invariants implements WriteListener {
                 new ClosedToStrangers(truth),
                 new AnnouncedPorts(truth),
                 addresses,
+                new OrderlySleep(truth),
                 new KnownTransitions(truth));
         if (alone) {
             all.add(new NoWriteStorm(truth));

@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -55,7 +56,8 @@ public final class Ownership extends Invariant {
                         && isOwnOrNobodys(after, cluster))) {
             check(
                     verb != WriteListener.Verb.DELETE
-                            && (before.content().equals(after.content()) || given.containsAll(password(after))),
+                            && (password(before).equals(password(after)) || given.containsAll(password(after)))
+                            && keepsPasswordsOfUsers(before, after),
                     "an operator changed or deleted " + before.key());
             return;
         }
@@ -89,6 +91,16 @@ public final class Ownership extends Invariant {
             check(before.owner().isPresent(), "an operator wrote to " + before.key() + ", which no cluster owns");
         }
         check(after.owner().equals(before.owner()), "an operator changed the owner of " + before.key());
+    }
+
+    /** An operator adds and removes the password of a further user, but never overwrites it. */
+    private static boolean keepsPasswordsOfUsers(Stored before, Stored after) {
+        Map<String, String> now = ((Content.Passwords) after.content()).secret().data();
+        return ((Content.Passwords) before.content())
+                .secret().data().entrySet().stream()
+                        .filter(old -> !old.getKey().equals(SecretText.PASSWORD_KEY))
+                        .allMatch(old ->
+                                now.getOrDefault(old.getKey(), old.getValue()).equals(old.getValue()));
     }
 
     private static boolean isGeneratedPassword(Stored object, Stored cluster) {

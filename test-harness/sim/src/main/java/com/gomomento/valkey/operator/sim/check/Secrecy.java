@@ -9,7 +9,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 public final class Secrecy extends Invariant {
 
     /** Every password of a simulated world starts with this text. */
-    public static final String MARK = "password-";
+    public static final String MARK = "password#";
 
     /** Checks the world that {@code truth} shows. */
     public Secrecy(Truth truth) {

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.sim.check;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.ClientObjects;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.sim.Timeline;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
@@ -170,5 +171,23 @@ public record Truth(
         return SlotSet.union(roster.existing(clusterUid).stream()
                 .map(instance -> instance.server().serves())
                 .toList());
+    }
+
+    /** True if an operator may take a cluster for one that is to hibernate. Its watch may be late, and an Invalid cluster keeps its last spec. */
+    boolean hibernates(String clusterUid) {
+        return cluster(clusterUid)
+                .map(Stored::cluster)
+                .filter(cluster -> cluster.status()
+                                .flatMap(ClusterStatus::specInForce)
+                                .filter(stored -> stored.declaration().hibernate())
+                                .isPresent()
+                        || cluster.spec()
+                                .data()
+                                .own()
+                                .sleep()
+                                .filter(sleep ->
+                                        sleep.hibernate() || timeline.nowMillis() - sleep.sinceMillis() < 30_000)
+                                .isPresent())
+                .isPresent();
     }
 }

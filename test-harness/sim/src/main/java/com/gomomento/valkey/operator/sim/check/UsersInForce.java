@@ -53,7 +53,11 @@ public final class UsersInForce extends Invariant {
             if (ofPassword.isPresent()) {
                 return ofPassword;
             }
-            Set<String> wanted = Optional.of(Stream.concat(shared.stream(), cluster.cluster().spec().acl().stream())
+            Set<String> wanted = Optional.of(Stream.of(
+                                    shared.stream(),
+                                    cluster.cluster().spec().acl().stream(),
+                                    WorkingPassword.furtherUser(cluster).stream())
+                            .flatMap(users -> users)
                             .toList())
                     .filter(users -> !users.isEmpty() || closed)
                     .map(users -> users.stream()

@@ -2,6 +2,8 @@ package com.gomomento.valkey.operator.sim.check;
 
 import com.gomomento.valkey.operator.core.access.Binding;
 import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.declare.UserDeclaration;
+import com.gomomento.valkey.operator.core.declare.UserSecrets;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SecretText;
@@ -41,7 +43,11 @@ public final class WorkingPassword extends Invariant {
                     && !process.server().serves().isEmpty()
                     && process.server().acl().servesClients()) {
                 check(
-                        process.server().acl().admits(AclUser.DEFAULT, password(after)),
+                        process.server()
+                                .acl()
+                                .admits(
+                                        Binding.username(((Content.Passwords) after.content()).secret()),
+                                        password(after)),
                         process + " refuses the password in " + after.key());
             }
         }
@@ -59,6 +65,22 @@ public final class WorkingPassword extends Invariant {
                         .map(WorkingPassword::password)
                         .equals(wanted)) {
             return Optional.of("the Secret for applications of " + key + " lacks the password of the spec");
+        }
+        Optional<String> further = furtherUser(cluster)
+                .filter(user -> !truth.api()
+                        .get(ObjectKey.binding(key, user.secret().name().orElseThrow()))
+                        .map(secret -> password(secret).reveal())
+                        .equals(truth.api()
+                                .get(ObjectKey.catalog(Kind.SECRET, Password.generatedSecret(key)))
+                                .map(secret -> ((Content.Passwords) secret.content())
+                                        .secret()
+                                        .data()
+                                        .get(user.passwordSecretRefs()
+                                                .getFirst()
+                                                .key()))))
+                .map(user -> "the Secret of user " + user.username() + " of " + key + " lacks its generated password");
+        if (further.isPresent()) {
+            return further;
         }
         boolean retained = cluster.cluster()
                 .spec()
@@ -78,6 +100,24 @@ public final class WorkingPassword extends Invariant {
                                         && (user.logins().equals(logins) || hasLongGrace(cluster))))
                 .findFirst()
                 .map(process -> process + " has other passwords for the user default than that of the spec");
+    }
+
+    /** Returns the user that has a Secret of its own, with the reference to its generated password. */
+    static Optional<UserDeclaration> furtherUser(Stored cluster) {
+        ClusterKey key = new ClusterKey(cluster.key().namespace(), cluster.key().name());
+        return cluster.cluster()
+                .spec()
+                .data()
+                .own()
+                .user()
+                .map(user -> new UserDeclaration(
+                        user.username(),
+                        List.of(),
+                        user.permissions(),
+                        List.of(UserSecrets.generated(key, user.username())),
+                        true,
+                        user.options(),
+                        user.secret()));
     }
 
     /** Without {@code spec.password}, an overwritten password stays valid for an hour, which outlasts a world. */

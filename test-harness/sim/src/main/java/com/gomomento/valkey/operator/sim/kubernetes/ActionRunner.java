@@ -304,6 +304,6 @@ final class ActionRunner {
     }
 
     private SecretText password() {
-        return SecretText.of("password-" + Long.toHexString(api.dice().next()));
+        return SecretText.of("password#" + Long.toHexString(api.dice().next()));
     }
 }

@@ -141,10 +141,9 @@ public record DataSpec(
         if (!skipped.isEmpty()) {
             requests.put(Markers.PREFIX + "skip-volumes", String.join(",", skipped));
         }
-        return own.addTo(cluster)
+        return own.addTo(cluster.withStorage(storage))
                 .withBackup(backup)
                 .withBootstrap(bootstrap)
-                .withStorage(storage)
                 .withRequestsAmong(requests);
     }
 }

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.PasswordPort;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -38,7 +39,7 @@ record SimPasswordPort(ApiServer api, ApiClient client, Mirror mirror, OwnedWrit
     @Override
     public ActionResult createPassword(ClusterDeclaration owner, Optional<SecretText> known) {
         String password = known.map(SecretText::reveal)
-                .orElseGet(() -> "password-" + client.dice().next());
+                .orElseGet(() -> "password#" + client.dice().next());
         Reply reply = client.create(generated(owner), Optional.empty(), content(password));
         return reply instanceof Reply.AlreadyExists ? new ActionResult.AlreadyDone() : OwnedWriter.result(reply);
     }
@@ -54,6 +55,31 @@ record SimPasswordPort(ApiServer api, ApiClient client, Mirror mirror, OwnedWrit
                                 .map(there -> api.replace(there, there.owner(), content(password.reveal())))
                                 .orElseGet(() -> new Reply.NotFound(key + " is gone"))))
                 : created;
+    }
+
+    @Override
+    public ActionResult changePasswords(
+            ClusterDeclaration owner, SortedMap<String, Optional<SecretText>> added, Set<String> removed) {
+        ObjectKey key = generated(owner);
+        return writer.afterConditional(
+                key,
+                client.write(
+                        key,
+                        () -> api.get(key)
+                                .map(there -> {
+                                    SortedMap<String, String> data = new TreeMap<>(((Content.Passwords) there.content())
+                                            .secret()
+                                            .data());
+                                    added.forEach((name, known) -> data.computeIfAbsent(
+                                            name,
+                                            _ -> known.map(SecretText::reveal)
+                                                    .orElseGet(() -> "password#"
+                                                            + client.dice().next())));
+                                    data.keySet().removeAll(removed);
+                                    return api.replace(
+                                            there, there.owner(), new Content.Passwords(new Catalog.Secret(data)));
+                                })
+                                .orElseGet(() -> new Reply.NotFound(key + " is gone"))));
     }
 
     private static Content content(String password) {

@@ -213,7 +213,9 @@ public final class Manifests {
                 OwnFields.Chart.GONE,
                 Optional.of(cluster),
                 cluster.authentication(),
-                cluster.addresses());
+                cluster.addresses(),
+                cluster.hibernate() ? Optional.of(new OwnFields.Sleep(true, 0)) : Optional.empty(),
+                Optional.empty());
         Content.Spec spec = new Content.Spec(
                 defaultConfig.orElse(cluster.configRef()),
                 cluster.shards(),

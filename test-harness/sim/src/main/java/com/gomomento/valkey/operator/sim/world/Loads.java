@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.LoadSample;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.Outcomes;
 import com.gomomento.valkey.operator.core.observe.Work;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.check.ScalesByTheRules;
@@ -179,6 +180,8 @@ final class Loads {
                 report.role(),
                 slots.size(),
                 server.offset(),
-                new Work((double) next.commands(), 0, world.scenario().memory().evicts()));
+                new Work((double) next.commands(), 0, world.scenario().memory().evicts()),
+                0,
+                Outcomes.NONE);
     }
 }

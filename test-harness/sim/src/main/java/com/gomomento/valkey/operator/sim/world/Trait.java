@@ -56,7 +56,11 @@ public enum Trait {
     /** Other Services fill the quota while the clusters run. It is no fault, and may stay. */
     SERVICES_FILL,
     /** Somebody deletes the Service of a stable address. */
-    ADDRESS_DELETED;
+    ADDRESS_DELETED,
+    /** Users let clusters with volumes hibernate for a while. That is no fault. */
+    HIBERNATION,
+    /** With {@link #ONE_OBJECT} and without {@link #SHORT_MANIFEST}, users add, rename and remove the Secret of a further user. */
+    USER_SECRETS;
 
     /** The traits that every kind of world takes from its seed. */
     static final Set<Trait> OF_SEED = Set.of(
@@ -72,7 +76,9 @@ public enum Trait {
             ADDRESSES_CHANGE,
             FEW_SERVICES,
             SERVICES_FILL,
-            ADDRESS_DELETED);
+            ADDRESS_DELETED,
+            HIBERNATION,
+            USER_SECRETS);
 
     /** Returns the traits of a scenario that names none. The ranges keep each seed the world that it was when a trait was added. */
     static Set<Trait> of(long seed) {
@@ -121,6 +127,12 @@ public enum Trait {
         }
         if (seed >= 11_100_000) {
             traits.addAll(ofAddresses(new Dice(seed ^ 0xadd7).split()));
+        }
+        if (seed >= 11_200_000 && seed % 31 < 12) {
+            traits.add(HIBERNATION);
+        }
+        if (seed >= 11_200_000 && seed % 37 < 19) {
+            traits.add(USER_SECRETS);
         }
         return traits;
     }

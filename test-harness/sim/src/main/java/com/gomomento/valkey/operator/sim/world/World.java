@@ -274,6 +274,7 @@ final class World {
         backups.ifPresent(present -> present.users().begin());
         owners.begin();
         new AddressUsers(this).begin();
+        new TeamUsers(this).begin();
         new RudeClients(this).begin();
         loads.ifPresent(Loads::begin);
         if (scenario.has(Trait.MIRROR_POLICY)) {

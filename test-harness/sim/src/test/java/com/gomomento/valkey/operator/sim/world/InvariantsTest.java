@@ -262,7 +262,7 @@ class InvariantsTest {
                                 Journal.Level.INFO,
                                 "operator",
                                 "said",
-                                new LinkedHashMap<>(Map.of("error", "password-1")))));
+                                new LinkedHashMap<>(Map.of("error", "password#1")))));
     }
 
     @Test

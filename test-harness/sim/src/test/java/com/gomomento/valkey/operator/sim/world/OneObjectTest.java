@@ -153,8 +153,8 @@ class OneObjectTest {
         World world = world("seed=1 heal=0 ONE_OBJECT cluster=cache standalone");
         passed(world);
         Stored before = world.api().get(ObjectKey.binding(CACHE)).orElseThrow();
-        Content early = new Content.Passwords(
-                Binding.of(ClusterMode.STANDALONE, "cache", 6379, SecretText.of("too early"), Optional.empty()));
+        Content early = new Content.Passwords(Binding.of(
+                ClusterMode.STANDALONE, "cache", 6379, "default", SecretText.of("too early"), Optional.empty()));
         Stored after = new Stored(
                 before.key(),
                 before.uid(),

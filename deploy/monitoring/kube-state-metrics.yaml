@@ -83,7 +83,7 @@ spec:
           help: 1 for the present state of an import.
           each:
             type: StateSet
-            stateSet: {path: [status, import, state], labelName: state, list: [Pending, Running, Following, Completed, Failed]}
+            stateSet: {path: [status, import, state], labelName: state, list: [Pending, Running, Following, Scanned, Completed, Failed]}
         - name: import_failures
           help: Attempts of the import that have failed.
           each:
@@ -177,3 +177,48 @@ spec:
           each:
             type: Gauge
             gauge: {path: [status, utilization, networkOutBytesPerSecond]}
+        - name: lag_bytes
+          help: Bytes that a replica has yet to receive.
+          each:
+            type: Gauge
+            gauge: {path: [status, utilization, lagBytes]}
+        - name: connections_percent
+          help: Connections, in percent of maxclients.
+          each:
+            type: Gauge
+            gauge: {path: [status, utilization, connectionsPercent]}
+        - name: evicts
+          help: 1 if the server evicts keys when it is full.
+          each:
+            type: Gauge
+            gauge: {path: [status, utilization, evicts]}
+        - name: evicted_keys
+          help: Keys that were evicted in the 30 s of the last sample.
+          each:
+            type: Gauge
+            gauge: {path: [status, utilization, evictedKeys]}
+        - name: refused_connections
+          help: Connections that were refused in the 30 s of the last sample.
+          each:
+            type: Gauge
+            gauge: {path: [status, utilization, refusedConnections]}
+        - name: refused_writes
+          help: Writes that were refused in the 30 s of the last sample.
+          each:
+            type: Gauge
+            gauge: {path: [status, utilization, refusedWrites]}
+        - name: hit_percent
+          help: Lookups that have found their key, in percent.
+          each:
+            type: Gauge
+            gauge: {path: [status, utilization, hitPercent]}
+        - name: mean_command_micros
+          help: Mean time of a command, in microseconds.
+          each:
+            type: Gauge
+            gauge: {path: [status, utilization, meanCommandMicros]}
+        - name: slowest_command_micros
+          help: Time of the slowest command in the slow log, in microseconds.
+          each:
+            type: Gauge
+            gauge: {path: [status, utilization, slowestCommandMicros]}

@@ -3,14 +3,14 @@ groups:
   - name: valkey
     rules:
       # This also finds a cluster without any status, and one that goes from one bad state to the next. A new cluster is
-      # not stuck while data arrives, nor while its import follows the source, which may last for days.
+      # not stuck while data arrives, nor while its import waits for the cut-over, which may last for days.
       - alert: ValkeyClusterNotActive
         expr: >-
           max by (namespace, cluster_name) (valkey_cluster_created)
           unless on (namespace, cluster_name) valkey_cluster_state{state="Active"} == 1
           unless on (namespace, cluster_name) (
             valkey_cluster_state{state="Creating"} == 1 and on (namespace, cluster_name) (
-              valkey_cluster_import_state{state="Following"} == 1
+              valkey_cluster_import_state{state=~"Following|Scanned"} == 1
               or delta(valkey_cluster_import_copied_keys[5m]) > 0 or delta(valkey_cluster_import_copied_bytes[5m]) > 0
               or delta(valkey_cluster_restore_copied_keys[5m]) > 0 or delta(valkey_cluster_restore_copied_bytes[5m]) > 0))
         for: 15m
@@ -22,10 +22,48 @@ groups:
         expr: >-
           max by (namespace, cluster_name) (valkey_cluster_condition{type="Available"}) == 0
           unless on (namespace, cluster_name) valkey_cluster_state{state=~"Creating|Failed"} == 1
+          unless on (namespace, cluster_name) valkey_cluster_condition{type="Hibernating"} == 1
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.namespace }}/{{ $labels.cluster_name }} does not serve all its keys; status.message says why"
+      # A cache is meant to be full. With a volatile policy and many keys without a TTL, only its evictions show that it is one.
+      - alert: ValkeyMemoryNearlyFull
+        expr: >-
+          max by (namespace, cluster_name) (
+            valkey_node_memory_percent > 90 and valkey_node_evicts == 0 and valkey_node_sampled > time() - 120
+            unless on (namespace, cluster_name, shard) max_over_time(valkey_node_evicted_keys[1h]) > 0)
+          unless on (namespace, cluster_name) valkey_cluster_condition{type="Hibernating"} == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "A server of {{ $labels.namespace }}/{{ $labels.cluster_name }} uses over 90 % of its maxmemory, and will refuse writes at 100 %; raise spec.resources.memory"
+      # A primary refuses writes for a moment when its replica crashes, which shows in one or two samples.
+      - alert: ValkeyWritesRefused
+        expr: >-
+          max by (namespace, cluster_name) (valkey_node_refused_writes > 0 and valkey_node_sampled > time() - 120)
+          unless on (namespace, cluster_name) valkey_cluster_condition{type="Hibernating"} == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.cluster_name }} refuses writes for lack of memory, disk space or replicas; kubectl valkey explain says which"
+      - alert: ValkeyConnectionsRunningOut
+        expr: >-
+          max by (namespace, cluster_name) (
+            (valkey_node_connections_percent > 80 or valkey_node_refused_connections > 0) and valkey_node_sampled > time() - 120)
+          unless on (namespace, cluster_name) valkey_cluster_condition{type="Hibernating"} == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "A server of {{ $labels.namespace }}/{{ $labels.cluster_name }} uses over 80 % of its maxclients, or refuses connections; look for a client that leaks them"
+      - alert: ValkeyClusterPaused
+        expr: >-
+          max by (namespace, cluster_name) (valkey_cluster_condition{type="Paused"}) == 1
+          unless on (namespace, cluster_name) valkey_cluster_condition{type="Hibernating"} == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.cluster_name }} is paused, so the operator does no failover or repair; set spec.paused to false"
       - alert: ValkeyKeysDropped
         expr: >-
           max by (namespace, cluster_name) (valkey_cluster_condition{type="KeysDropped"}) == 1
@@ -41,6 +79,7 @@ groups:
       - alert: ValkeyBackupFailing
         expr: >-
           max by (namespace, cluster_name) (valkey_cluster_condition{type="BackupFailing"}) == 1
+          unless on (namespace, cluster_name) valkey_cluster_condition{type="Hibernating"} == 1
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -50,6 +89,7 @@ groups:
         expr: >-
           time() - max by (namespace, cluster_name) (valkey_cluster_backup_next) > 3600
           unless on (namespace, cluster_name) valkey_cluster_state{state="Creating"} == 1
+          unless on (namespace, cluster_name) valkey_cluster_condition{type="Hibernating"} == 1
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -76,7 +116,7 @@ groups:
         expr: >-
           max by (namespace, cluster_name) (
             valkey_cluster_import_state{state="Failed"} == 1 or valkey_cluster_import_failures >= 3)
-          unless on (namespace, cluster_name) valkey_cluster_import_state{state=~"Following|Completed"} == 1
+          unless on (namespace, cluster_name) valkey_cluster_import_state{state=~"Following|Scanned|Completed"} == 1
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -131,7 +171,8 @@ groups:
           summary: "The Valkey operator does not run, or kube-state-metrics does not report it"
       - alert: ValkeyOperatorSilent
         expr: >-
-          time() - max(valkey_node_sampled) > 90
+          time() - max(valkey_node_sampled
+            unless on (namespace, cluster_name) valkey_cluster_condition{type="Hibernating"} == 1) > 90
         for: 5m
         labels: {severity: critical}
         annotations:

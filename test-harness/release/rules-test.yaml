@@ -37,6 +37,120 @@ tests:
       - expr: *ValkeyClusterUnavailable
         eval_time: 7m
         exp_samples: []
+  - name: a queue that fills up, but no cache
+    interval: 1m
+    input_series:
+      - series: 'valkey_node_memory_percent{namespace="shop",cluster_name="queue",shard="0",node_name="a"}'
+        values: 50 50 96x6 60x5
+      - series: 'valkey_node_evicts{namespace="shop",cluster_name="queue",shard="0",node_name="a"}'
+        values: 0x20
+      - series: 'valkey_node_sampled{namespace="shop",cluster_name="queue",shard="0",node_name="a"}'
+        values: 0+60x20
+      - series: 'valkey_node_memory_percent{namespace="shop",cluster_name="cache",shard="0",node_name="a"}'
+        values: 100x20
+      - series: 'valkey_node_evicts{namespace="shop",cluster_name="cache",shard="0",node_name="a"}'
+        values: 1x20
+      - series: 'valkey_node_sampled{namespace="shop",cluster_name="cache",shard="0",node_name="a"}'
+        values: 0+60x20
+      - series: 'valkey_node_memory_percent{namespace="shop",cluster_name="volatile",shard="0",node_name="a"}'
+        values: 100x20
+      - series: 'valkey_node_evicts{namespace="shop",cluster_name="volatile",shard="0",node_name="a"}'
+        values: 0x20
+      - series: 'valkey_node_evicted_keys{namespace="shop",cluster_name="volatile",shard="0",node_name="a"}'
+        values: 5 0x19
+      - series: 'valkey_node_sampled{namespace="shop",cluster_name="volatile",shard="0",node_name="a"}'
+        values: 0+60x20
+    promql_expr_test:
+      - expr: &ValkeyMemoryNearlyFull count(ALERTS{alertname="ValkeyMemoryNearlyFull",alertstate="firing"})
+        eval_time: 3m
+        exp_samples: []
+      - expr: *ValkeyMemoryNearlyFull
+        eval_time: 6m
+        exp_samples: [{value: 1}]
+      - expr: *ValkeyMemoryNearlyFull
+        eval_time: 11m
+        exp_samples: []
+  - name: refused writes, but not for a moment
+    interval: 1m
+    input_series:
+      - series: 'valkey_node_refused_writes{namespace="shop",cluster_name="queue",shard="0",node_name="a"}'
+        values: 7 0 0 0 9x4 0x5
+      - series: 'valkey_node_sampled{namespace="shop",cluster_name="queue",shard="0",node_name="a"}'
+        values: 0+60x20
+    promql_expr_test:
+      - expr: &ValkeyWritesRefused count(ALERTS{alertname="ValkeyWritesRefused",alertstate="firing"})
+        eval_time: 3m
+        exp_samples: []
+      - expr: *ValkeyWritesRefused
+        eval_time: 7m
+        exp_samples: [{value: 1}]
+      - expr: *ValkeyWritesRefused
+        eval_time: 11m
+        exp_samples: []
+  - name: connections that run out
+    interval: 1m
+    input_series:
+      - series: 'valkey_node_connections_percent{namespace="shop",cluster_name="pool",shard="0",node_name="a"}'
+        values: 10 10 85x5 10x5
+      - series: 'valkey_node_sampled{namespace="shop",cluster_name="pool",shard="0",node_name="a"}'
+        values: 0+60x20
+      - series: 'valkey_node_refused_connections{namespace="shop",cluster_name="full",shard="0",node_name="a"}'
+        values: 0 0 3x5 0x5
+      - series: 'valkey_node_sampled{namespace="shop",cluster_name="full",shard="0",node_name="a"}'
+        values: 0+60x20
+    promql_expr_test:
+      - expr: &ValkeyConnectionsRunningOut count(ALERTS{alertname="ValkeyConnectionsRunningOut",alertstate="firing"})
+        eval_time: 3m
+        exp_samples: []
+      - expr: *ValkeyConnectionsRunningOut
+        eval_time: 6m
+        exp_samples: [{value: 2}]
+      - expr: *ValkeyConnectionsRunningOut
+        eval_time: 11m
+        exp_samples: []
+  - name: a pause that is forgotten
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_condition{namespace="shop",cluster_name="cache",type="Paused"}'
+        values: 1x70 stale
+    promql_expr_test:
+      - expr: &ValkeyClusterPaused count(ALERTS{alertname="ValkeyClusterPaused",alertstate="firing"})
+        eval_time: 59m
+        exp_samples: []
+      - expr: *ValkeyClusterPaused
+        eval_time: 65m
+        exp_samples: [{value: 1}]
+      - expr: *ValkeyClusterPaused
+        eval_time: 75m
+        exp_samples: []
+  - name: a cluster that hibernates with its last samples, and misses a backup
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_condition{namespace="shop",cluster_name="dev",type="Hibernating"}'
+        values: 1x200
+      - series: 'valkey_cluster_condition{namespace="shop",cluster_name="dev",type="Available"}'
+        values: 0x200
+      - series: 'valkey_cluster_created{namespace="shop",cluster_name="dev"}'
+        values: 0x200
+      - series: 'valkey_cluster_state{namespace="shop",cluster_name="dev",state="Active"}'
+        values: 1x200
+      - series: 'valkey_cluster_backup_next{namespace="shop",cluster_name="dev"}'
+        values: 60x200
+      - series: 'valkey_node_sampled{namespace="shop",cluster_name="dev",shard="0",node_name="a"}'
+        values: 0x200
+      - series: 'valkey_node_memory_percent{namespace="shop",cluster_name="dev",shard="0",node_name="a"}'
+        values: 99x200
+      - series: 'valkey_node_evicts{namespace="shop",cluster_name="dev",shard="0",node_name="a"}'
+        values: 0x200
+      - series: 'kube_deployment_status_replicas_available{deployment="valkey-operator"}'
+        values: 1x200
+    promql_expr_test:
+      - expr: count(ALERTS)
+        eval_time: 1m
+        exp_samples: []
+      - expr: count(ALERTS)
+        eval_time: 190m
+        exp_samples: []
   - name: a drop of keys until the user has answered
     interval: 1m
     input_series:

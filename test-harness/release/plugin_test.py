@@ -20,7 +20,7 @@ case $* in
         [ "$answer" != away ] && printf %s "$answer" ;;
     *"get valkeybackups"*) cat backups ;;
     *"get deployments --all-namespaces"*) cat all-deployments ;;
-    *"get deployments"*) cat deployments ;;
+    *"get deployments"*) cat deployments && [ ! -e forbidden ] ;;
     *"get secret"*) cat password ;;
     *"cat >/dev/shm/"*) cat >handed ;;
     *"get leases"*) echo valkey-operator-abc ;;
@@ -57,11 +57,11 @@ class Plugin(unittest.TestCase):
         lines = (answer if isinstance(answer, str) else json.dumps({"status": answer or None}) for answer in answers)
         (self.folder / "reads").write_text("".join(line + "\n" for line in lines))
 
-    def run_plugin(self, *words: str, program: str = "kubectl-valkey", fails: str = "") -> list[str]:
+    def run_plugin(self, *words: str, program: str = "kubectl-valkey", fails: str = "", warns: str = "") -> list[str]:
         result = subprocess.run([DEPLOY / "plugin" / program, *words], capture_output=True, text=True, timeout=60, check=False,
                                 stdin=subprocess.DEVNULL, env={"PATH": f"{self.folder}:{os.environ['PATH']}"})
         self.assertEqual(1 if fails else 0, result.returncode, result.stderr)
-        self.assertIn(fails, result.stderr)
+        self.assertIn(fails or warns, result.stderr)
         return result.stdout.splitlines()
 
     def test_backup_prints_each_change_once_and_outlasts_a_failed_read(self) -> None:
@@ -282,13 +282,13 @@ class Plugin(unittest.TestCase):
         self.assertEqual([], self.run_plugin("logs", "orders"))
 
     def test_cli_asks_for_the_password_of_a_user(self) -> None:
-        self.given({}, {"nodes": [{"name": "orders-f0000", "ready": True}]})
+        self.given({}, {"nodes": [{"name": "orders-f0000", "shard": 0, "ready": True}]})
         for words, asks in (("--user", "shop", "ping"), True), (("--user", "shop", "--pass", "secret"), False), (("ping",), False):
             self.run_plugin("cli", "orders", "--", *words)
             self.assertEqual(asks, "--askpass" in (self.folder / "calls").read_text().splitlines()[-1])
 
     def test_cli_logs_in_by_itself_and_asks_only_if_it_may_not_read_the_secret(self) -> None:
-        self.given({}, {"binding": {"name": "orders-app"}, "nodes": [{"name": "orders-f0000", "ready": True}]})
+        self.given({}, {"binding": {"name": "orders-app"}, "nodes": [{"name": "orders-f0000", "shard": 0, "ready": True}]})
         self.run_plugin("cli", "orders", "--", "ping")
         self.assertTrue((self.folder / "calls").read_text().endswith("valkey-cli -c --askpass ping\n"))
         (self.folder / "password").write_text("c2Vzw6RtZQ==")
@@ -297,6 +297,33 @@ class Plugin(unittest.TestCase):
         calls = (self.folder / "calls").read_text()
         self.assertTrue(calls.endswith("valkey-cli -c ping\n"))
         self.assertNotRegex(calls, "ses.me|c2Vz")
+
+    def test_cli_asks_each_primary_or_says_that_it_does_not(self) -> None:
+        nodes = [{"name": f"orders-{shard}{role}", "shard": shard, "role": role, "ready": True} for shard in (0, 1) for role in ("replica", "primary")]
+        self.given({}, {"nodes": nodes})
+        for words, pods in ((("--", "--memkeys"), ["orders-0primary", "orders-1primary"]), (("--shard", "1", "--", "--bigkeys"), ["orders-1primary"]),
+                            (("--all-shards", "--", "dbsize"), ["orders-0primary", "orders-1primary"]), (("--", "flushall"), ["orders-0primary"])):
+            (self.folder / "calls").write_text("")
+            self.run_plugin("cli", "orders", *words, warns="reaches only shard 0" if "flushall" in words else "")
+            self.assertEqual(pods, [call.split()[2] for call in (self.folder / "calls").read_text().splitlines() if call.startswith("exec")])
+        self.run_plugin("cli", "orders", "--shard=2", fails="no pod of shard 2 of orders is ready")
+        self.run_plugin("cli", "orders", "--shard", "x", fails="allowed is a number")
+        self.given({}, {"nodes": [*nodes[:2], {"name": "orders-1", "shard": 1, "ready": False}]})
+        self.run_plugin("cli", "orders", "--", "--memkeys", fails="shard 1 of orders has no ready pod")
+
+    def test_a_forbidden_list_is_no_missing_operator(self) -> None:
+        for name in "deployments", "all-deployments":
+            (self.folder / name).write_text('{"items": []}')
+        self.assertIn("No Deployment", "".join(self.run_plugin("explain", "orders")))
+        (self.folder / "forbidden").touch()
+        self.assertNotIn("No Deployment", "".join(self.run_plugin("explain", "orders")))
+
+    def test_restore_from_the_source_takes_the_newest_backup_unless_one_is_named(self) -> None:
+        for words, backup_name in ((), "source/@newest"), (("monday",), "source/monday"):
+            self.run_plugin("restore", "orders", "--from-source", *words, "--yes", "--no-wait")
+            self.assertIn(f"restore={backup_name} 1 ", (self.folder / "calls").read_text().splitlines()[-1])
+        self.given(STORE | {"hibernate": True}, {})
+        self.run_plugin("restore", "orders", "--from-source", "--yes", fails="orders hibernates")
 
     def test_no_command_takes_the_mover_for_a_server(self) -> None:
         server = {"name": "orders-f0000", "shard": 0, "role": "primary", "ready": True}

@@ -1,10 +1,10 @@
 # shellcheck shell=bash
-# ./dev test ci: all tests together don't fit into the time of CI, so four shares of them take turns. A commit chooses the share, and the
+# ./dev test ci: all tests together don't fit into the time of CI, so five shares of them take turns. A commit chooses the share, and the
 # seed of some fresh worlds of the tiers 1 and 2.
 #
 # ./dev test nightly: fresh worlds of tier 3 and a fresh production week. They can find faults that no recent commit has caused.
 
-SHARES=4
+SHARES=5
 SHARES_FILE=$ROOT/test-harness/src/test/resources/shares.txt
 LEFT_OUT=() # Maven's options that leave out the tests of the other shares
 
@@ -48,7 +48,7 @@ run_turn() {
     start_lane_with "" others run_rest_on_real_parts "$plain" "${LONG_GROUPS[@]}" "${last[@]}"
     await_lanes
     # Its 25 programs leave no room for another Kubernetes.
-    if [ "$VALKEY_OPERATOR_TEST_SHARE" = 4 ]; then run_part applications; fi
+    if [ "$VALKEY_OPERATOR_TEST_SHARE" = 5 ]; then run_part applications; fi
 }
 
 # choose_night [--seed S]: the weeks from 999000000 on are those of the production guides, so a fresh seed is lower.

@@ -53,9 +53,9 @@ shares_without() {
 
 test_integration_tests() {
     check "a test that does not exist is told at once" says_a_sentence test-part it RolIT
-    check "so is a share that does not exist" says_a_sentence test ci --share 5
+    check "so is a share that does not exist" says_a_sentence test ci --share 6
     check "so is a nightly seed that is no number" says_a_sentence test nightly --seed x
-    check "a test is left out by the three shares that are not its own" [ "$(shares_without RollIT)" = 3 ]
+    check "a test is left out by the four shares that are not its own" [ "$(shares_without RollIT)" = 4 ]
     check "tests end no instance but their own" [ "$(instance_of_tests)" != $NOBODY ]
 }
 

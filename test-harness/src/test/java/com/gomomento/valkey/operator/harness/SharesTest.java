@@ -11,18 +11,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A test with a fifth share, or with two shares, would never run in CI. */
+/** A test with a sixth share, or with two shares, would never run in CI. */
 class SharesTest {
 
     @Test
-    void eachTestHasOneOfTheFourShares() {
+    void eachTestHasOneOfTheFiveShares() {
         List<String> tests = Share.all().stream().map(Share::test).toList();
 
         assertThat(tests).doesNotHaveDuplicates();
         assertThat(tests)
                 .filteredOn(test -> test.contains("#"))
                 .noneMatch(method -> tests.contains(method.replaceFirst("#.*", "")));
-        assertThat(Share.all()).extracting(Share::number).containsOnly(1, 2, 3, 4);
+        assertThat(Share.all()).extracting(Share::number).containsOnly(1, 2, 3, 4, 5);
     }
 
     @Test

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** Lets the cases of one long test take turns in CI, as {@code shares.txt} does for whole tests. */
 final class Turns {
 
-    private static final int SHARES = 4;
+    private static final int SHARES = 5;
 
     private Turns() {}
 

@@ -40,12 +40,19 @@ function write(Redis|RedisCluster $client, string $way): void
     sleep(1);
 }
 
+// A failover can crash phpredis, so the manual says to restart a worker, as PHP-FPM does. Nothing restarts one with the defaults.
 function forever(string $way, callable $deed): void
 {
-    if (pcntl_fork() === 0) {
-        while (true) {
-            succeed($way, $deed);
-        }
+    if (pcntl_fork() !== 0) {
+        return;
+    }
+    while (!URI && pcntl_fork() !== 0) {
+        pcntl_wait($status);
+        echo "error $way the process has ended with status $status\n";
+        usleep(PAUSE_MICROSECONDS);
+    }
+    while (true) {
+        succeed($way, $deed);
     }
 }
 

@@ -34,6 +34,8 @@ class ResizeIT {
     void twiceTheMemoryAndBackUnderWrites(Scenario scenario) throws IOException {
         ValkeyClusterHandle cluster = scenario.formed("shop", 3, 1);
         SortedSet<String> before = members(cluster);
+        // The operator has replaced pods by now if the scheduler has put them all on one Kubernetes node.
+        int created = scenario.history().podNames().size();
         String maxmemory = Servers.directive(cluster.member(0, true), "maxmemory");
         try (Writer writer = cluster.startWriter()) {
             resize(scenario, cluster, "192Mi");
@@ -46,7 +48,7 @@ class ResizeIT {
             assertThat(writer.failures()).isEmpty();
         }
         assertThat(members(cluster)).as("pods, node ids and roles").isEqualTo(before);
-        assertThat(scenario.history().podNames()).hasSize(6);
+        assertThat(scenario.history().podNames()).hasSize(created);
         assertThat(scenario.history().events())
                 .as("long waits of clients")
                 .noneMatch(event -> event.what().contains("no write was acknowledged"));

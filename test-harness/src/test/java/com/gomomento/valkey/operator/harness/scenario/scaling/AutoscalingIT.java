@@ -74,7 +74,26 @@ class AutoscalingIT {
                 .filteredOn(line -> line.says("autoscaling changes the number of shards"))
                 .hasSize(2);
         JsonNode sample = Json.tree(cluster.records().getFirst()).at("/status/utilization");
-        assertThat(sample.size()).isEqualTo(9);
+        assertThat(sample.propertyNames())
+                .as("the fields that do not depend on lookups in the last sample")
+                .filteredOn(field -> !field.equals("hitPercent"))
+                .containsExactlyInAnyOrder(
+                        "cpuPercent",
+                        "memoryPercent",
+                        "memoryUsedBytes",
+                        "memoryMaxBytes",
+                        "opsPerSecond",
+                        "connectedClients",
+                        "connectionsPercent",
+                        "networkInBytesPerSecond",
+                        "networkOutBytesPerSecond",
+                        "evicts",
+                        "evictedKeys",
+                        "refusedConnections",
+                        "refusedWrites",
+                        "meanCommandMicros",
+                        "slowestCommandMicros",
+                        "sampledAt");
         assertThat(sample.path("cpuPercent").asDouble()).isBetween(0.1, 110.0);
         assertThat(sample.path("opsPerSecond").asDouble()).isGreaterThan(1);
     }

@@ -82,8 +82,8 @@ public final class NetworkCut implements AutoCloseable {
         }
 
         /**
-         * Those of the cluster bus, whose connections are reset and refused. The peers' own resets get through. Without them, a
-         * connection with unacknowledged data would stay open at this end for a quarter of an hour.
+         * Those of the cluster bus, whose connections are reset and refused. Use it with {@link Way#BOTH}, so that the pod's own
+         * packets end its connections. One with unacknowledged data would stay open for a quarter of an hour if a peer's reset got lost.
          */
         public static Traffic resettingTheBus() {
             String reset = BUS_PORT + " tcp flags & rst == 0 reject with tcp reset";

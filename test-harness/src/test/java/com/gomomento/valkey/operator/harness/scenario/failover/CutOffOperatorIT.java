@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,11 +42,12 @@ class CutOffOperatorIT {
                 .toList();
         List<NetworkCut> cuts = new ArrayList<>();
         try (Writer writer = cluster.startWriter()) {
-            cuts.add(scenario.faults().cut(replica, Way.IN, Traffic.resettingTheBus()));
+            cuts.add(scenario.faults().cut(replica, Way.BOTH, Traffic.resettingTheBus()));
             Patience.untilNone(
                     LIMIT,
                     "the replica to lose its bus connections",
-                    () -> Stream.of(call(replica, "CLUSTER", "LINKS").toString())
+                    () -> call(replica, "CLUSTER", "LINKS").items().stream()
+                            .map(Reply::words)
                             .filter(links -> links.contains("from"))
                             .toList());
             for (Pod primary : primaries) {

@@ -1,9 +1,8 @@
 package com.gomomento.valkey.operator.harness.scenario.availability;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.gomomento.valkey.operator.harness.scenario.Canaries;
 import com.gomomento.valkey.operator.harness.scenario.DisturbsKubernetes;
+import com.gomomento.valkey.operator.harness.scenario.Expectations;
 import com.gomomento.valkey.operator.harness.scenario.Machines;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
 import com.gomomento.valkey.operator.harness.scenario.Scenario;
@@ -61,9 +60,7 @@ class ApiServerAwayIT {
             writer.assertNothingLost();
         }
         canaries.assertAll();
-        assertThat(scenario.history().podNames())
-                .as("one was lost, one was made")
-                .hasSize(7 + scenario.history().movedApart());
+        Expectations.podsMade(scenario, 7, "one was lost, one was made");
         scenario.check(cluster).calmWithin(HEALING, Duration.ofSeconds(5));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.harness.scenario.Canaries;
 import com.gomomento.valkey.operator.harness.scenario.DisturbsOperator;
+import com.gomomento.valkey.operator.harness.scenario.Expectations;
 import com.gomomento.valkey.operator.harness.scenario.Leftovers;
 import com.gomomento.valkey.operator.harness.scenario.Manifests;
 import com.gomomento.valkey.operator.harness.scenario.Operator;
@@ -65,7 +66,7 @@ class OperatorAwayIT {
             operator.scale(1);
         }
         canaries.assertAll();
-        assertThat(scenario.history().podNames()).hasSize(8 + scenario.history().movedApart());
+        Expectations.podsMade(scenario, 8, "a pod for each that was lost");
     }
 
     /** The next operator has never seen the passwords, and servers that run know no others. */

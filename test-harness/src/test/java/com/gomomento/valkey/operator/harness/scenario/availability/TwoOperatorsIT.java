@@ -103,7 +103,7 @@ class TwoOperatorsIT {
             writer.stop();
             writer.assertNothingLost();
         }
-        assertThat(scenario.history().podNames()).as("each was replaced once").hasSize(2 * (6 + 2));
+        Expectations.podsMade(scenario, 2 * (6 + 2), "each was replaced once");
         backups.ask("nightly", "shop");
         backups.await("nightly", "state", "Completed");
         canaries.assertAll();

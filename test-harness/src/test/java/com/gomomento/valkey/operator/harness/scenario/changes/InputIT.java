@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.harness.scenario.Canaries;
 import com.gomomento.valkey.operator.harness.scenario.ClusterView;
 import com.gomomento.valkey.operator.harness.scenario.CommonChecks;
+import com.gomomento.valkey.operator.harness.scenario.Expectations;
 import com.gomomento.valkey.operator.harness.scenario.History;
 import com.gomomento.valkey.operator.harness.scenario.LeavesOperatorAlone;
 import com.gomomento.valkey.operator.harness.scenario.Manifests;
@@ -88,9 +89,7 @@ class InputIT {
 
         scenario.config("own", image, Map.of());
         checks.settled(HEALING);
-        assertThat(scenario.history().podNames())
-                .as("only the lost pod was replaced")
-                .hasSize(7);
+        Expectations.podsMade(scenario, 7, "only the lost pod was replaced");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.harness.scenario.Canaries;
 import com.gomomento.valkey.operator.harness.scenario.DisturbsOperator;
+import com.gomomento.valkey.operator.harness.scenario.Expectations;
 import com.gomomento.valkey.operator.harness.scenario.HostProcesses;
 import com.gomomento.valkey.operator.harness.scenario.Manifests;
 import com.gomomento.valkey.operator.harness.scenario.Operator;
@@ -132,9 +133,7 @@ class InterruptedChangesIT {
             canaries.forEach(Canaries::assertAll);
             assertThat(grows.slotCounts()).containsExactly(5461, 5461, 5462);
             assertThat(shrinks.slotCounts()).containsExactly(8192, 8192);
-            assertThat(scenario.history().podNames())
-                    .as("nothing was made twice: 4 + 2, 6 and 4 + 4")
-                    .hasSize(20);
+            Expectations.podsMade(scenario, 20, "nothing was made twice: 4 + 2, 6 and 4 + 4");
         }
 
         @Override

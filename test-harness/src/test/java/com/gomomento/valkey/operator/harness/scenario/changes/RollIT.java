@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.harness.scenario.Canaries;
 import com.gomomento.valkey.operator.harness.scenario.ClusterView;
 import com.gomomento.valkey.operator.harness.scenario.CommonChecks;
+import com.gomomento.valkey.operator.harness.scenario.Expectations;
 import com.gomomento.valkey.operator.harness.scenario.LeavesOperatorAlone;
 import com.gomomento.valkey.operator.harness.scenario.Manifests;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +49,8 @@ class RollIT {
         List<ValkeyClusterHandle> all =
                 Stream.concat(Stream.of(shop, bare), small.stream()).toList();
         all.forEach(cluster -> scenario.check(cluster).settled(FORMING));
-        Set<String> before = scenario.history().podNames();
+        Set<String> before =
+                all.stream().flatMap(cluster -> cluster.podNames().stream()).collect(Collectors.toSet());
         Canaries canaries = bare.writeCanaries();
         try (Writer writer = shop.startWriter();
                 Writer other = bare.startWriter()) {
@@ -69,9 +72,7 @@ class RollIT {
         canaries.assertAll();
         assertThat(shop.livePods())
                 .noneMatch(pod -> before.contains(pod.getMetadata().getName()));
-        assertThat(scenario.history().podNames())
-                .as("each pod was replaced once")
-                .hasSize(2 * before.size());
+        Expectations.podsMade(scenario, 2 * before.size(), "each pod was replaced once");
         assertThat(scenario.operatorLines())
                 .anyMatch(line -> line.says("failover to up-to-date replica for rolling upgrade"));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.harness.scenario.Canaries;
 import com.gomomento.valkey.operator.harness.scenario.ClusterView;
 import com.gomomento.valkey.operator.harness.scenario.CommonChecks;
+import com.gomomento.valkey.operator.harness.scenario.Expectations;
 import com.gomomento.valkey.operator.harness.scenario.Faults;
 import com.gomomento.valkey.operator.harness.scenario.LeavesOperatorAlone;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
@@ -71,9 +72,7 @@ class LostPodIT {
         checks.replaced(vanished, HEALING);
 
         canaries.assertAll();
-        assertThat(scenario.history().podNames())
-                .as("a pod for each that was lost")
-                .hasSize(6 + 7);
+        Expectations.podsMade(scenario, 6 + 7, "a pod for each that was lost");
     }
 
     @Test
@@ -110,9 +109,7 @@ class LostPodIT {
         }
         canaries.assertAll();
 
-        assertThat(scenario.history().podNames())
-                .as("a pod for each that was lost")
-                .hasSize(6 + 4 + scenario.history().movedApart());
+        Expectations.podsMade(scenario, 6 + 4, "a pod for each that was lost");
         assertThat(scenario.operatorLines())
                 .anyMatch(line -> line.says("primary has ended, issued FAILOVER FORCE on replica"));
         checks.calm(Duration.ofSeconds(10));
@@ -137,7 +134,7 @@ class LostPodIT {
                 "the second eviction to be allowed",
                 () -> scenario.faults().evict(second));
         checks.replaced(second, HEALING);
-        assertThat(scenario.history().podNames()).hasSize(8);
+        Expectations.podsMade(scenario, 8, "a pod for each that was evicted");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.harness.scenario.Canaries;
 import com.gomomento.valkey.operator.harness.scenario.CommonChecks;
+import com.gomomento.valkey.operator.harness.scenario.Expectations;
 import com.gomomento.valkey.operator.harness.scenario.LeavesOperatorAlone;
 import com.gomomento.valkey.operator.harness.scenario.NetworkCut;
 import com.gomomento.valkey.operator.harness.scenario.NetworkCut.Traffic;
@@ -53,9 +54,7 @@ class NetworkCutIT {
             shard++;
         }
         canaries.assertAll();
-        assertThat(scenario.history().podNames())
-                .as("a pod for each that was cut off")
-                .hasSize(6 + 3 + scenario.history().movedApart());
+        Expectations.podsMade(scenario, 6 + 3, "a pod for each that was cut off");
     }
 
     /** It answers the operator, so that it is not dead; once the cut is mended it follows whoever was elected. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.harness.scenario.AuditLog;
 import com.gomomento.valkey.operator.harness.scenario.Backups;
 import com.gomomento.valkey.operator.harness.scenario.Canaries;
+import com.gomomento.valkey.operator.harness.scenario.Expectations;
 import com.gomomento.valkey.operator.harness.scenario.LeavesOperatorAlone;
 import com.gomomento.valkey.operator.harness.scenario.Leftovers;
 import com.gomomento.valkey.operator.harness.scenario.Manifests;
@@ -134,8 +135,7 @@ class DeletionIT {
                 () -> cluster.pods().stream()
                         .noneMatch(pod -> before.contains(pod.getMetadata().getName())));
         scenario.check(cluster).settled(FORMING);
-        assertThat(scenario.history().podNames())
-                .hasSize(12 + scenario.history().movedApart());
+        Expectations.podsMade(scenario, 12, "the pods of both clusters");
     }
 
     private static Map<String, Object> stalled(Scenario scenario) {

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.harness.scenario.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.harness.scenario.CommonChecks;
+import com.gomomento.valkey.operator.harness.scenario.Expectations;
 import com.gomomento.valkey.operator.harness.scenario.Kubectl;
 import com.gomomento.valkey.operator.harness.scenario.LeavesOperatorAlone;
 import com.gomomento.valkey.operator.harness.scenario.Leftovers;
@@ -64,7 +65,7 @@ class OwnedObjectsIT {
                 "the ValkeyNode to be there again",
                 () -> Leftovers.of(scenario).contains("valkeynode.valkey.gomomento.com/" + node));
         checks.settled(LIMIT);
-        assertThat(scenario.history().podNames()).as("no server was replaced").hasSize(6);
+        Expectations.podsMade(scenario, 6, "no server was replaced");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.harness.scenario.Canaries;
 import com.gomomento.valkey.operator.harness.scenario.ClusterClient;
 import com.gomomento.valkey.operator.harness.scenario.CommonChecks;
+import com.gomomento.valkey.operator.harness.scenario.Expectations;
 import com.gomomento.valkey.operator.harness.scenario.KeysOfEveryKind;
 import com.gomomento.valkey.operator.harness.scenario.LeavesOperatorAlone;
 import com.gomomento.valkey.operator.harness.scenario.MainScenario;
@@ -63,9 +64,7 @@ class ScaleIT {
                             .containsExactly("Joining", "Active", "Leaving"));
         }
         canaries.assertAll();
-        assertThat(scenario.history().podNames())
-                .as("one was replaced, twelve were added")
-                .hasSize(6 + 1 + 12);
+        Expectations.podsMade(scenario, 6 + 1 + 12, "one was replaced, twelve were added");
         checks.calm(Duration.ofSeconds(10));
     }
 

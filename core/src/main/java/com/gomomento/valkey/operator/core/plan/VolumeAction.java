@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Resources;
+import com.gomomento.valkey.operator.core.volume.SyncPoint;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
@@ -71,12 +72,14 @@ public sealed interface VolumeAction extends Action {
      *
      * @param volume a claim, or the stand-in of a {@linkplain VolumeReader#isTrial trial}
      * @param serverSize what each server asks for. The pod takes the same if its namespace refuses the usual size.
+     * @param since from where it counts the growth of the append-only file
      */
-    record Read(Volume volume, Placement placement, Optional<Resources> serverSize) implements VolumeAction {
+    record Read(Volume volume, Placement placement, Optional<Resources> serverSize, Optional<SyncPoint> since)
+            implements VolumeAction {
 
-        /** Creates the action without the size of the servers. */
+        /** Creates the action without the size of the servers, and without a sync point. */
         public Read(Volume volume, Placement placement) {
-            this(volume, placement, Optional.empty());
+            this(volume, placement, Optional.empty(), Optional.empty());
         }
 
         @Override

@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  * @param version of the server that wrote the base of the append-only file; empty text if the base does not say
  * @param hasTransactions true if transactions or scripts have written to the file since its base
  * @param baseWrittenAt when the last rewrite or full sync replaced the base; 1970 if that is not known
- * @param growth how many bytes a replica would have appended for the commands behind the volume's {@link SyncPoint}. Empty without one, and
+ * @param growth how many bytes a replica would have appended for the commands behind the {@link SyncPoint} that the reader got. Empty without one, and
  *     if the file was rewritten since. Negative if a power cut has made the file shorter.
  */
 public record Reading(

@@ -136,6 +136,18 @@ public record SyncPoint(String stream, Mark primary, SortedMap<NodeId, Mark> rep
         return with(Optional.of(new Received(branch, least, now.orElseThrow().offset - branch, hasReplicas, at)));
     }
 
+    /** Returns this point with a replica in the primary's place, so that a reader counts the growth of that replica's file. */
+    public Optional<SyncPoint> ofReplica(NodeId replica) {
+        return Optional.ofNullable(replicas.get(replica))
+                .map(mark -> new SyncPoint(stream, mark, new TreeMap<>(), Optional.empty()));
+    }
+
+    /** True if a replica's file goes on behind the end of the primary's, by the {@link Reading#growth} of both. */
+    public boolean isAhead(NodeId replica, long growth, long growthOfPrimary) {
+        Mark then = replicas.get(replica);
+        return then != null && then.offset - primary.offset + growth > growthOfPrimary;
+    }
+
     /** Returns a copy with another {@link #received}. */
     public SyncPoint with(Optional<Received> other) {
         return new SyncPoint(stream, primary, replicas, other);

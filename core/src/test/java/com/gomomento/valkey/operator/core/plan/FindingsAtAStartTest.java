@@ -10,9 +10,11 @@ import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.Finding;
 import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.SyncPoint;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +39,24 @@ class FindingsAtAStartTest {
 
         assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
         assertThat(Finding.of(world.volume(replica))).contains(Finding.REPLICA);
+    }
+
+    /** Only a volume without lost writes goes early when a quota has no room. */
+    @ParameterizedTest
+    @CsvSource({"200, REPLICA", "300, REPLICA", "340, INCONCLUSIVE"})
+    void aReplicaMayHaveSyncedWhatAPowerCutTookFromThePrimary(long growth, Finding finding) {
+        SyncPoint point = SyncPoint.of(world.volume(primary)).orElseThrow();
+        world.kill(List.of(primary, replica));
+        world.readers.clear();
+        assertThat(VolumeScene.only(VolumeAction.Read.class, world.step()))
+                .filteredOn(read -> read.volume().name().equals(volumeOf(replica)))
+                .extracting(read -> read.since().orElseThrow().primary())
+                .containsExactly(point.replicas().get(replica.id));
+        world.readAs(primary, files -> files.growth = OptionalLong.of(300));
+        world.readAs(replica, files -> files.growth = OptionalLong.of(growth));
+
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
+        assertThat(Finding.of(world.volume(replica))).contains(finding);
     }
 
     /** When all pods are deleted by force, a replica outlives its pod, and its primary hands over to it. */

@@ -133,8 +133,7 @@ public final class VolumePods {
                 : data(claim);
         // Only the container's mount is read-only. After a power cut, the file system has to replay its journal.
         VolumeMount mount = PodParts.readOnly(DATA, ServerConfig.DATA_DIR);
-        List<String> point =
-                SyncPoint.of(read.volume()).map(SyncPoint::text).stream().toList();
+        List<String> point = read.since().map(SyncPoint::text).stream().toList();
         PodSpecBuilder spec = PodParts.spec(READER_GRACE_SECONDS, owner.podOptions())
                 .withSecurityContext(PodParts.securityWithClaim(PodParts.ids(owner.podOptions(), fixedIds)))
                 .withAffinity(PodPlacement.affinityOfReader(read.placement()))

@@ -148,7 +148,8 @@ public final class ImageTrialRule implements Rule.Repair {
         VolumeAction.Read read = new VolumeAction.Read(
                 standIn,
                 situation.spec().placement(),
-                Optional.of(situation.spec().server().resources()));
+                Optional.of(situation.spec().server().resources()),
+                Optional.empty());
         Optional<Ledger.Refusal> refusal = Optional.ofNullable(
                         situation.ledger().refusals().get(read.key()))
                 .filter(Ledger.Refusal::definite);

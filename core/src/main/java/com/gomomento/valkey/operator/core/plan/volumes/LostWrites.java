@@ -231,6 +231,7 @@ final class LostWrites {
                         .or(() -> ofFiles(other, situation))
                         .or(() -> handedOver ? Optional.of(Finding.INCONCLUSIVE) : Optional.empty())
                         .map(found -> found == Finding.RETIRED && !other.isBlank() ? Finding.REPLICA : found)
+                        .map(found -> UnsyncedWrites.areOn(other, best, situation) ? Finding.INCONCLUSIVE : found)
                         .ifPresent(found -> draft.volumes().note(volume, Finding.ANNOTATION, found.name()));
             }
         }

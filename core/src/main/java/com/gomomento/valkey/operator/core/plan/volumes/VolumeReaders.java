@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.plan.member.Volumes;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.SyncPoint;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
 import java.time.Duration;
@@ -102,7 +103,8 @@ final class VolumeReaders {
         return new VolumeAction.Read(
                 volume,
                 StartPlacement.despiteDrain(StartPlacement.of(volume, situation), volume, situation),
-                Optional.of(situation.spec().server().resources()));
+                Optional.of(situation.spec().server().resources()),
+                SyncPoint.of(volume).or(() -> UnsyncedWrites.since(volume, situation)));
     }
 
     private static boolean isToBeRepeated(VolumeReader reader, CandidateVolume candidate, Situation situation) {

@@ -89,9 +89,7 @@ final class Readers {
         boolean up = machines.up().contains(machine);
         Optional<Disk> disk = up ? volumes.attach(claim(pod), machine) : Optional.empty();
         if (disk.isPresent()) {
-            String point =
-                    api.get(claim(pod)).orElseThrow().claim().annotations().getOrDefault(SyncPoint.ANNOTATION, "");
-            String text = disk.get().read(SyncPoint.parse(point)).text();
+            String text = disk.get().read(since(pod)).text();
             later(
                     dice.between(20, 600),
                     pod,
@@ -107,7 +105,11 @@ final class Readers {
         return pod.key().claim(((ReaderPod) pod.content()).claim());
     }
 
+    private static Optional<SyncPoint> since(Stored pod) {
+        return ((ReaderPod) pod.content()).since();
+    }
+
     private void report(Stored pod, Optional<String> machine, Optional<String> trouble, Optional<String> result) {
-        api.change(pod.key(), pod.uid(), _ -> new ReaderPod(claim(pod).name(), machine, trouble, result));
+        api.change(pod.key(), pod.uid(), _ -> new ReaderPod(claim(pod).name(), since(pod), machine, trouble, result));
     }
 }

@@ -109,7 +109,7 @@ final class SimVolumePort implements VolumePort {
                                 Map.of(VolumeNotes.RESIZED_AT, Long.toString(at.getEpochSecond()))));
             case VolumeAction.Delete(Volume volume, List<NodeName> _) ->
                 writer.deleteUnchanged(key(owner, volume.name()), volume.uid(), version(volume), 0);
-            case VolumeAction.Read read -> read(owner, read.volume().name());
+            case VolumeAction.Read read -> read(owner, read);
             case VolumeAction.DeleteReader(VolumeReader reader) ->
                 writer.delete(owner, ObjectKey.reader(owner.key(), reader.volume()), reader.uid(), 0);
         };
@@ -119,8 +119,9 @@ final class SimVolumePort implements VolumePort {
         return writer.afterConditional(key, api.writeClaim(key, what));
     }
 
-    private ActionResult read(ClusterDeclaration owner, String claim) {
-        Content pod = new ReaderPod(claim, Optional.empty(), Optional.empty(), Optional.empty());
+    private ActionResult read(ClusterDeclaration owner, VolumeAction.Read read) {
+        String claim = read.volume().name();
+        Content pod = new ReaderPod(claim, read.since(), Optional.empty(), Optional.empty(), Optional.empty());
         return switch (writer.create(owner, ObjectKey.reader(owner.key(), claim), pod)) {
             case OwnedWriter.Made _ -> new ActionResult.Applied();
             case OwnedWriter.Existed _ -> new ActionResult.AlreadyDone();

@@ -233,6 +233,7 @@ final class AccessRules {
                         "roleRef of user '" + printable(username) + "' is '" + roleRef
                                 + "', and there is no ValkeyRole of that name",
                         V06Errors.roleNotFound(roleRef, username));
+                Choices.roles(catalog).ifPresent(problems::offer);
                 yield Optional.empty();
             }
             case Catalog.Unusable<Catalog.AccessRole>(String reason) -> {

@@ -3,6 +3,8 @@ package com.gomomento.valkey.operator.core.declare;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects everything that is wrong with an input, so that the user can fix it in one go. */
 final class Problems {
@@ -11,6 +13,7 @@ final class Problems {
     private static final int SHOWN = 5;
 
     private final Set<String> sentences = new LinkedHashSet<>();
+    private final Set<String> choices = new LinkedHashSet<>();
     private final Set<String> errorsOfV06 = new LinkedHashSet<>();
 
     void add(String sentence) {
@@ -22,6 +25,11 @@ final class Problems {
         errorsOfV06.add(errorOfV06);
     }
 
+    /** Adds what is allowed. That is no problem, so it takes the place of none. */
+    void offer(String sentence) {
+        choices.add(sentence);
+    }
+
     List<String> errorsOfV06() {
         return errorsOfV06.stream().limit(SHOWN).toList();
     }
@@ -30,9 +38,10 @@ final class Problems {
         return sentences.isEmpty();
     }
 
-    /** Returns the first problems in the order in which they were found, and the number of the others. */
+    /** Returns the first problems in the order in which they were found, the number of the others, and what is allowed. */
     String sentence() {
         String shown = String.join("; ", sentences.stream().limit(SHOWN).toList());
-        return sentences.size() > SHOWN ? shown + "; and " + (sentences.size() - SHOWN) + " more" : shown;
+        String all = sentences.size() > SHOWN ? shown + "; and " + (sentences.size() - SHOWN) + " more" : shown;
+        return Stream.concat(Stream.of(all), choices.stream()).collect(Collectors.joining("; "));
     }
 }

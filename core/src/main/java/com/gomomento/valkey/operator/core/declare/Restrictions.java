@@ -35,10 +35,14 @@ public record Restrictions(
         return refusal(cluster, catalog).isEmpty();
     }
 
-    /** True if {@link Tenant#withNamespaceLabels} is needed to decide whether the cluster may use its ValkeyConfig. */
+    /** True if {@link Tenant#withNamespaceLabels} is needed to decide whether the cluster may use its ValkeyConfig, or which it may use. */
     public static boolean needLabels(ClusterDeclaration cluster, Catalog catalog) {
-        return inForce(cluster, catalog).stream()
-                .flatMap(config -> config.value().requirements())
+        Stream<Restrictions> all = Choices.lacksConfig(cluster, catalog)
+                ? catalog.configs().keySet().stream()
+                        .flatMap(name -> References.config(catalog, name).stream())
+                        .map(Catalog.Config::restrictions)
+                : inForce(cluster, catalog).stream().map(ConfigChain.Sourced::value);
+        return all.flatMap(Restrictions::requirements)
                 .anyMatch(requirement -> !requirement.key().equals(NAME));
     }
 

@@ -94,6 +94,9 @@ public final class SpecResolver {
         checkCluster();
         Optional<ConfigChain> chain = ConfigChain.follow(declaration.configRef(), catalog, problems)
                 .map(shared -> shared.with(declaration.overrides(), this::reachesServers, problems));
+        if (Choices.lacksConfig(declaration, catalog)) {
+            Choices.configs(declaration, catalog).ifPresent(problems::offer);
+        }
         Optional<ServerSpec> server = chain.flatMap(this::server);
         if (declaration.tls().certificateUsers()
                 && server.isPresent()

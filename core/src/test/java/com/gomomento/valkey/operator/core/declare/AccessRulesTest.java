@@ -64,10 +64,12 @@ class AccessRulesTest {
 
     @Test
     void namesAMissingRole() {
+        world.role("writer", new AccessRole(List.of(), List.of())).role("reader", new AccessRole(List.of(), List.of()));
         world.acl = List.of(user("app", new Permission("writers", List.of(), List.of())));
 
         assertThat(world.sentence())
-                .isEqualTo("roleRef of user 'app' is 'writers', and there is no ValkeyRole of that name");
+                .isEqualTo(
+                        "roleRef of user 'app' is 'writers', and there is no ValkeyRole of that name; there are these ValkeyRoles: reader, writer");
     }
 
     @Test

@@ -69,6 +69,21 @@ class RestrictionsTest {
     }
 
     @Test
+    void aWrongNameIsAnsweredWithTheValkeyConfigsThatTheNamespaceMayUse() {
+        world.config("bank", "production", "", "", "", Map.of())
+                .config("bank-large", "bank", "", "", "", Map.of())
+                .config("shop", "production", "", "", "", Map.of());
+        restrict("bank", selecting(new Requirement("team", Operator.IN, List.of("bank"))));
+        restrict("shop", selecting(new Requirement("team", Operator.IN, List.of("shop"))));
+        world.configRef = "large";
+        assertThat(Restrictions.needLabels(world.declaration(), world.catalog()))
+                .isTrue();
+        tenant = tenant.withNamespaceLabels(Map.of("team", "shop"));
+
+        assertThat(refusal()).endsWith("; this cluster may use these ValkeyConfigs: production, shop");
+    }
+
+    @Test
     void theLowestCapOfTheChainCounts() {
         world.config("child", "production", "", "", "", Map.of()).configRef = "child";
         restrict("child", new Restrictions(Optional.empty(), Optional.of(9), Optional.of(1)));

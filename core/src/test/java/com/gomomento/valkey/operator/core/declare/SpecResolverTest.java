@@ -98,7 +98,9 @@ class SpecResolverTest {
     void namesAMissingConfig() {
         world.configRef = "staging";
 
-        assertThat(sentence()).isEqualTo("spec.configRef is 'staging', and there is no ValkeyConfig of that name");
+        assertThat(sentence())
+                .isEqualTo(
+                        "spec.configRef is 'staging', and there is no ValkeyConfig of that name; this cluster may use these ValkeyConfigs: production");
     }
 
     @Test
@@ -365,7 +367,7 @@ class SpecResolverTest {
         assertThat(sentence())
                 .startsWith("spec.shards is 0")
                 .contains("; spec.replicasPerShard is -1", "; spec.configRef is 'gone'")
-                .endsWith("; and 1 more");
+                .endsWith("; and 1 more; this cluster may use these ValkeyConfigs: production");
     }
 
     private static UserDeclaration user(String name, Permission... permissions) {

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.world;
 
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.plan.backup.StoreListing;
 import com.gomomento.valkey.operator.sim.Dice;
@@ -56,10 +57,20 @@ final class RestoreUsers {
                 List<String> names = world.api().list(Kind.BACKUP).stream()
                         .map(backup -> backup.key().name())
                         .toList();
-                ask(cluster, dice.chance(100) || names.isEmpty() ? "mistyped" : dice.pick(names));
+                ask(
+                        cluster,
+                        mayNameSource(cluster, dice.chance(100) || names.isEmpty() ? "mistyped" : dice.pick(names)));
                 mayRegret(cluster);
             }
         }
+    }
+
+    private String mayNameSource(Stored cluster, String backup) {
+        boolean hasSource = cluster.cluster().spec().data().bootstrap().orElse(null) instanceof Bootstrap.FromStore;
+        if (!world.scenario().has(Trait.SOURCE_RESTORES) || !dice.chance(hasSource ? 900 : 100)) {
+            return backup;
+        }
+        return RestoreRequest.SOURCE + (dice.chance(600) ? Bootstrap.FromStore.NEWEST : backup);
     }
 
     /** Asks any cluster to go back to any backup. */

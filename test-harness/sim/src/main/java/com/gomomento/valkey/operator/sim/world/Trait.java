@@ -60,7 +60,9 @@ public enum Trait {
     /** Users let clusters with volumes hibernate for a while. That is no fault. */
     HIBERNATION,
     /** With {@link #ONE_OBJECT} and without {@link #SHORT_MANIFEST}, users add, rename and remove the Secret of a further user. */
-    USER_SECRETS;
+    USER_SECRETS,
+    /** With {@link #RESTORES}, users also ask for backups of the store that a cluster was made from, whether it has one or not. */
+    SOURCE_RESTORES;
 
     /** The traits that every kind of world takes from its seed. */
     static final Set<Trait> OF_SEED = Set.of(
@@ -133,6 +135,9 @@ public enum Trait {
         }
         if (seed >= 11_200_000 && seed % 37 < 19) {
             traits.add(USER_SECRETS);
+        }
+        if (seed >= 11_300_000 && seed % 41 < 20) {
+            traits.add(SOURCE_RESTORES);
         }
         return traits;
     }

@@ -343,8 +343,8 @@ command_bench() {
         fi
     elif ! grep -q jmh.sh "$ROOT/test-harness/bench/$name"; then
         need_running
-        for commit in "${RELEASES[@]}"; do
-            if [[ " $* " == *" $commit "* ]]; then ensure_released_image "$commit"; fi
+        for commit in "$@"; do
+            if [[ $name = rest && $commit =~ ^[0-9a-f]{8}$ ]]; then ensure_released_image "$commit"; fi
         done
         export_facts
     fi

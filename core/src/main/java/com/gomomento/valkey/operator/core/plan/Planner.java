@@ -5,61 +5,18 @@ import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Observation;
-import com.gomomento.valkey.operator.core.plan.backup.FillRule;
-import com.gomomento.valkey.operator.core.plan.backup.RestoreRequestRule;
-import com.gomomento.valkey.operator.core.plan.clients.AnnounceRule;
-import com.gomomento.valkey.operator.core.plan.clients.ConnectionRule;
-import com.gomomento.valkey.operator.core.plan.clients.ExternalServiceRule;
-import com.gomomento.valkey.operator.core.plan.clients.PrimaryRouteRule;
-import com.gomomento.valkey.operator.core.plan.clients.StableAddressRule;
-import com.gomomento.valkey.operator.core.plan.clients.StandaloneServicesRule;
-import com.gomomento.valkey.operator.core.plan.config.AccessRule;
-import com.gomomento.valkey.operator.core.plan.config.ClientBuffersRule;
-import com.gomomento.valkey.operator.core.plan.config.ConnectionsRule;
-import com.gomomento.valkey.operator.core.plan.config.DirectivesRule;
-import com.gomomento.valkey.operator.core.plan.config.ModulesRule;
-import com.gomomento.valkey.operator.core.plan.config.SafeCopiesRule;
-import com.gomomento.valkey.operator.core.plan.config.UninheritedDirectivesRule;
 import com.gomomento.valkey.operator.core.plan.config.UnprovenSpec;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
-import com.gomomento.valkey.operator.core.plan.peers.FollowRule;
-import com.gomomento.valkey.operator.core.plan.peers.ForgetRule;
-import com.gomomento.valkey.operator.core.plan.peers.LostShardRule;
-import com.gomomento.valkey.operator.core.plan.peers.MeetRule;
-import com.gomomento.valkey.operator.core.plan.pods.BookkeepingRule;
-import com.gomomento.valkey.operator.core.plan.pods.BudgetRule;
-import com.gomomento.valkey.operator.core.plan.pods.ClusterNoteRule;
-import com.gomomento.valkey.operator.core.plan.pods.LeftoverRule;
-import com.gomomento.valkey.operator.core.plan.pods.MembershipRule;
-import com.gomomento.valkey.operator.core.plan.pods.MetadataRule;
-import com.gomomento.valkey.operator.core.plan.pods.MoveApartRule;
-import com.gomomento.valkey.operator.core.plan.pods.OutdatedPendingPodRule;
-import com.gomomento.valkey.operator.core.plan.pods.RetireRule;
-import com.gomomento.valkey.operator.core.plan.pods.RollRule;
-import com.gomomento.valkey.operator.core.plan.pods.SharedObjectsRule;
-import com.gomomento.valkey.operator.core.plan.pods.UnreachableMemberRule;
-import com.gomomento.valkey.operator.core.plan.primaries.BusyScriptRule;
-import com.gomomento.valkey.operator.core.plan.primaries.FenceRule;
 import com.gomomento.valkey.operator.core.plan.primaries.HandoverRule;
-import com.gomomento.valkey.operator.core.plan.primaries.LostWritesRule;
-import com.gomomento.valkey.operator.core.plan.primaries.MisplacedPrimaryRule;
-import com.gomomento.valkey.operator.core.plan.primaries.RejoinDelayRule;
-import com.gomomento.valkey.operator.core.plan.primaries.RequireReplicaRule;
-import com.gomomento.valkey.operator.core.plan.primaries.SpreadRule;
 import com.gomomento.valkey.operator.core.plan.primaries.TakeoverRule;
-import com.gomomento.valkey.operator.core.plan.resources.MaxmemoryRule;
-import com.gomomento.valkey.operator.core.plan.resources.ResizeRule;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Hibernation;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Situation.Basis;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
-import com.gomomento.valkey.operator.core.plan.slots.ClaimRule;
-import com.gomomento.valkey.operator.core.plan.slots.OpenSlotsRule;
 import com.gomomento.valkey.operator.core.plan.slots.RebalanceRule;
 import com.gomomento.valkey.operator.core.plan.status.Advice;
-import com.gomomento.valkey.operator.core.plan.status.DiagnosisRule;
 import com.gomomento.valkey.operator.core.plan.status.Heartbeat;
 import com.gomomento.valkey.operator.core.plan.status.LateInputs;
 import com.gomomento.valkey.operator.core.plan.status.LongWait;
@@ -67,15 +24,6 @@ import com.gomomento.valkey.operator.core.plan.status.NextStatus;
 import com.gomomento.valkey.operator.core.plan.status.NextSteps;
 import com.gomomento.valkey.operator.core.plan.status.StatusPace;
 import com.gomomento.valkey.operator.core.plan.status.StatusWithoutSpec;
-import com.gomomento.valkey.operator.core.plan.volumes.AppendOnlyFileRule;
-import com.gomomento.valkey.operator.core.plan.volumes.HibernationRule;
-import com.gomomento.valkey.operator.core.plan.volumes.ImageTrialRule;
-import com.gomomento.valkey.operator.core.plan.volumes.InheritanceRule;
-import com.gomomento.valkey.operator.core.plan.volumes.RecoveryRule;
-import com.gomomento.valkey.operator.core.plan.volumes.RetireVolumesRule;
-import com.gomomento.valkey.operator.core.plan.volumes.SkippedPrimaryRule;
-import com.gomomento.valkey.operator.core.plan.volumes.VolumeNotesRule;
-import com.gomomento.valkey.operator.core.plan.volumes.VolumeSizeRule;
 import com.gomomento.valkey.operator.core.port.Journal;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,7 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides the next step of one cluster with an ordered list of rules. Each rule looks for one gap between spec and observation.
+ * Decides the next step of one cluster with an ordered list of {@link Rules}. Each rule looks for one gap between spec and observation.
  * No phase is stored, so each step derives state and lifecycle anew. The planner is a pure function, so equal inputs give equal plans.
  */
 public final class Planner {
@@ -96,108 +44,7 @@ public final class Planner {
 
     private static final Duration HALTED_POLL = Duration.ofSeconds(30);
 
-    /** Rules with one purpose, in the order in which they run. */
-    record Group(String name, List<Rule> rules) {
-
-        Group(String name, Rule... rules) {
-            this(name, List.of(rules));
-        }
-    }
-
-    /** A rule sees the actions, reasons and notes of the rules before it. {@link Draft} says which rules rely on which. */
-    static final List<Group> GROUPS = List.of(
-            new Group("What new pods need", new SharedObjectsRule()),
-            // Later rules must not take a shard for lost while its data is on a volume.
-            new Group("Starts from volumes", new InheritanceRule(), new RecoveryRule()),
-            new Group(
-                    "Missing and broken pods",
-                    new MembershipRule(),
-                    new OutdatedPendingPodRule(),
-                    new DiagnosisRule(),
-                    new UnreachableMemberRule()),
-            new Group(
-                    "Failed primaries",
-                    new BusyScriptRule(),
-                    new FenceRule(),
-                    new TakeoverRule(),
-                    new RejoinDelayRule(),
-                    new LostShardRule()),
-            // A server gets slots only once its maxmemory is safe.
-            new Group(
-                    "Joining and leaving the cluster",
-                    new MaxmemoryRule(),
-                    new ClaimRule(),
-                    new MeetRule(),
-                    new FollowRule(),
-                    new ForgetRule()),
-            // Planned failovers and rolling updates wait while slots move.
-            new Group("Resharding", new OpenSlotsRule(), new RebalanceRule()),
-            // A plan has at most one disruption, and the earlier rule gets it.
-            new Group("Planned failovers", new HandoverRule(), new MisplacedPrimaryRule()),
-            new Group(
-                    "Running servers",
-                    new DirectivesRule(),
-                    new AppendOnlyFileRule(),
-                    new ResizeRule(),
-                    new SafeCopiesRule(),
-                    new ClientBuffersRule(),
-                    new ModulesRule(),
-                    new UninheritedDirectivesRule()),
-            new Group("Rolling updates and removals", new RollRule(), new RetireRule()),
-            // These act only if no rule before them has anything to do.
-            new Group("Spreading over Kubernetes nodes", new SpreadRule(), new MoveApartRule()),
-            new Group("Hibernation", new HibernationRule()),
-            // It has to know of each planned failover and each deletion of a pod.
-            new Group("Primaries that may be cut off", new RequireReplicaRule()),
-            new Group("Records of pods", new BudgetRule(), new BookkeepingRule(), new LostWritesRule()),
-            // SkippedPrimaryRule has to know of a new term.
-            new Group("Standalone primaries", new PrimaryRouteRule()),
-            // VolumeNotesRule writes the annotations that all rules before it have asked for.
-            new Group(
-                    "Volumes",
-                    new SkippedPrimaryRule(),
-                    new VolumeSizeRule(),
-                    new RetireVolumesRule(),
-                    new ImageTrialRule(),
-                    new VolumeNotesRule()),
-            new Group(
-                    "Clients",
-                    new AccessRule(),
-                    new StandaloneServicesRule(),
-                    new ExternalServiceRule(),
-                    new StableAddressRule(),
-                    new AnnounceRule(),
-                    new ConnectionRule()),
-            // The mover starts only if no rule before it reports a problem.
-            new Group("Restores and imports", new RestoreRequestRule(), new FillRule()),
-            // It has to know whether any rule before it has work to do.
-            new Group("Room for connections", new ConnectionsRule()),
-            new Group("Labels and annotations", new MetadataRule(), new ClusterNoteRule(), new LeftoverRule()));
-
-    /** While the pods end or have ended, only these run. No other rule may take that for an outage, and no volume expires. */
-    private static final Set<Class<? extends Rule>> DURING_HIBERNATION = Set.of(
-            SharedObjectsRule.class,
-            HibernationRule.class,
-            RequireReplicaRule.class,
-            BudgetRule.class,
-            BookkeepingRule.class,
-            PrimaryRouteRule.class,
-            VolumeNotesRule.class,
-            AccessRule.class,
-            StandaloneServicesRule.class,
-            ConnectionRule.class,
-            MetadataRule.class,
-            ClusterNoteRule.class);
-
-    private static final List<Rule> RULES =
-            GROUPS.stream().flatMap(group -> group.rules().stream()).toList();
-
     private Planner() {}
-
-    /** Returns the rules in the order in which they are applied. */
-    static List<Rule> rules() {
-        return RULES;
-    }
 
     /** Returns a planner with these rules, for tests in which a rule is missing or replaced. */
     static Planning of(List<Rule> rules) {
@@ -239,7 +86,7 @@ public final class Planner {
             Optional<ClusterStatus> published,
             Ledger ledger,
             Instant now) {
-        return explain(RULES, declaration, resolution, observation, published, ledger, now);
+        return explain(Rules.ALL, declaration, resolution, observation, published, ledger, now);
     }
 
     /**
@@ -360,7 +207,7 @@ public final class Planner {
         boolean collected = situation.cluster().kubernetes().isCollected(inForce.declaration());
         boolean hibernates = Hibernation.holds(situation);
         for (Rule rule : rules) {
-            if (hibernates && !DURING_HIBERNATION.contains(rule.getClass())) {
+            if (hibernates && !Rules.DURING_HIBERNATION.contains(rule.getClass())) {
                 continue;
             }
             // Slots that have begun to leave a shard go on moving, because no rule repairs the shard that they leave.

@@ -46,7 +46,7 @@ class DecisionTableTest {
                 a rule needs, and what is checked once more just before the action. The [decision records](../adr/README.md)
                 give the reasons.
                 """);
-        for (Planner.Group group : Planner.GROUPS) {
+        for (Rules.Group group : Rules.GROUPS) {
             page.append("\n## ")
                     .append(group.name())
                     .append("\n\n| rule | kind | if | then | [keeps](INVARIANTS.md) |\n|---|---|---|---|---|\n");

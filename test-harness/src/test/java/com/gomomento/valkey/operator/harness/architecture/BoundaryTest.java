@@ -171,7 +171,7 @@ class BoundaryTest {
             .that()
             .resideInAPackage(PLAN + "..")
             .and()
-            .haveNameNotMatching(PLAN + "\\.Planner(\\$.*)?")
+            .haveNameNotMatching(PLAN + "\\.(Planner|Rules)(\\$.*)?")
             .and()
             .doNotHaveSimpleName("NextLedger")
             .and()

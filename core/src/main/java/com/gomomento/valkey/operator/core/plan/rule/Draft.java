@@ -29,7 +29,7 @@ import java.util.TreeSet;
 
 /**
  * A plan that is being made. Rules add actions and reasons to it, and leave notes for later rules. Each note says who writes it and who
- * reads it, because the writer must come first in {@code Planner.GROUPS}. Not shared between threads.
+ * reads it, because the writer must come first in {@code Rules.GROUPS}. Not shared between threads.
  */
 public final class Draft {
 

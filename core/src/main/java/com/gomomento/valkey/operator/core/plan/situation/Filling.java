@@ -17,6 +17,11 @@ public final class Filling {
         return situation.cluster().published().flatMap(ClusterStatus::unfinishedFill);
     }
 
+    /** True while a restore or an import runs, or a restore is being prepared. */
+    public static boolean isUnderWay(Situation situation) {
+        return of(situation).isPresent() || preparing(situation).isPresent();
+    }
+
     /** True if the cluster is new, and the status has yet to say that it will be filled. No slot may get an owner before. */
     public static boolean isUnannounced(Situation situation) {
         return !situation.formed()

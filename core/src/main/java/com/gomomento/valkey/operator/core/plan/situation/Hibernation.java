@@ -18,7 +18,7 @@ public final class Hibernation {
     public static boolean holds(Situation situation) {
         return situation.spec().hibernate()
                 && situation.hasBeenActive()
-                && !isFilled(situation)
+                && !Filling.isUnderWay(situation)
                 && obstacle(situation).isEmpty();
     }
 
@@ -31,11 +31,6 @@ public final class Hibernation {
     public static boolean mayRun(Member member, Situation situation) {
         return member.pod().filter(pod -> !pod.finished()).isPresent()
                 && !situation.missing().isEndUnconfirmed(member);
-    }
-
-    /** True while a restore or an import is under way, which has its own message. */
-    public static boolean isFilled(Situation situation) {
-        return Filling.of(situation).isPresent() || Filling.preparing(situation).isPresent();
     }
 
     /** Returns what has to come before any pod ends. */

@@ -48,11 +48,14 @@ public final class UpgradeBackup {
 
     /** Returns the creation of the ValkeyBackup, if it is due. Each failure doubles the pause before the next. */
     public static Optional<BackupAction> creation(Situation situation) {
+        if (!isNeeded(situation) || situation.spec().hibernate()) {
+            return Optional.empty();
+        }
         List<Backup> attempts = attempts(situation);
         Duration pause = SHORTEST_PAUSE.multipliedBy(1L << Math.clamp(attempts.size() - 1, 0, 10));
         boolean waits = attempts.stream()
                 .anyMatch(backup -> backup.isUnfinished() || situation.isRecent(backup.createdAt(), pause));
-        return waits || !isNeeded(situation) || situation.spec().hibernate()
+        return waits
                 ? Optional.empty()
                 : Optional.of(new BackupAction.Create(Backup.scheduledName(
                         prefix(situation), situation.metadata().uid(), situation.now())));
@@ -77,10 +80,11 @@ public final class UpgradeBackup {
     }
 
     private static List<Backup> attempts(Situation situation) {
+        String prefix = prefix(situation) + "-";
         String suffix = Backup.suffix(situation.metadata().uid());
         return situation.cluster().kubernetes().backups().backups().stream()
-                .filter(backup -> backup.name().startsWith(prefix(situation) + "-")
-                        && backup.name().endsWith(suffix))
+                .filter(backup ->
+                        backup.name().startsWith(prefix) && backup.name().endsWith(suffix))
                 .filter(backup -> backup.isUnfinished() || situation.isRecent(backup.createdAt(), VALID_FOR))
                 .toList();
     }

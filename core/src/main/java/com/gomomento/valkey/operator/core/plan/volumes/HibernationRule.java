@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Hibernation;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -30,7 +31,7 @@ public final class HibernationRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        if (!situation.spec().hibernate() || !situation.hasBeenActive() || Hibernation.isFilled(situation)) {
+        if (!situation.spec().hibernate() || !situation.hasBeenActive() || Filling.isUnderWay(situation)) {
             return;
         }
         Optional<WaitsUntil> obstacle = Hibernation.obstacle(situation);

@@ -10,7 +10,7 @@ public final class OtherPlanner {
 
     /** Returns the product's rules, in the order in which they speak. */
     public static List<Rule> productRules() {
-        return Planner.rules();
+        return Rules.ALL;
     }
 
     /** Returns a planner that asks these rules in this order. */

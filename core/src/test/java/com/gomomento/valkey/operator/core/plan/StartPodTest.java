@@ -4,6 +4,8 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.created;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.model.AffinityTerm;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Toleration;
@@ -20,6 +22,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the pod on an old volume is made from, and where it may run. */
 class StartPodTest {
@@ -54,6 +58,39 @@ class StartPodTest {
 
         assertThat(said(world.step()))
                 .contains("of its last server, because the spec's Valkey is too old for its files");
+    }
+
+    /** An administrator names a newer release while the cluster hibernates. */
+    @ParameterizedTest
+    @CsvSource({"true, 8.1.1", "false, 9.1.2"})
+    void anUpgradeThatCannotBeUndoneWaitsForItsBackup(boolean hasStore, String started) {
+        scene.version = "8.1.1";
+        scene.nodes.forEach(node -> {
+            node.version = "8.1.1";
+            node.image = "docker.io/valkey/valkey:8.1.1";
+        });
+        if (hasStore) {
+            world.onShardLoss(BackupSpec.OnShardLoss.WAIT);
+            world.backups = List.of(new Backup(
+                    "nightly",
+                    "uid",
+                    "1",
+                    scene.now,
+                    Scene.KEY.name(),
+                    true,
+                    Optional.empty(),
+                    BackupScene.completed(scene.uid, scene.now)));
+        }
+        world.step();
+        world.pods.keepOld();
+        scene.version = "9.1.2";
+        world.kill(scene.nodes);
+
+        Plan plan = world.step();
+
+        assertThat(created(plan).spec().server().image()).endsWith(started);
+        assertThat(said(plan).contains("because the upgrade needs a backup first"))
+                .isEqualTo(hasStore);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The backup before an upgrade to a release whose data the running release can't read. It is the only way back once a primary is upgraded. */
 public final class UpgradeBackup {
@@ -61,19 +62,27 @@ public final class UpgradeBackup {
                         prefix(situation), situation.metadata().uid(), situation.now())));
     }
 
+    /** True if the data of a server with this version must not get the spec's yet. */
+    public static boolean holdsBack(ServerVersion version, Situation situation) {
+        return !Guards.canRead(version, situation.spec().server().version()) && isMissing(situation);
+    }
+
     private static boolean isNeeded(Situation situation) {
+        return primaries(situation).findAny().isPresent() && isMissing(situation);
+    }
+
+    private static Stream<ServerVersion> primaries(Situation situation) {
+        return situation.live().stream().filter(Member::ownsSlots).flatMap(member -> member.version().stream());
+    }
+
+    private static boolean isMissing(Situation situation) {
         ServerVersion wanted = situation.spec().server().version();
-        List<ServerVersion> primaries = situation.live().stream()
-                .filter(Member::ownsSlots)
-                .flatMap(member -> member.version().stream())
-                .toList();
         // An unfinished restore may need the new release, and no backup can be taken before its end.
         return situation.spec().backup().isPresent()
                 && situation.cluster().kubernetes().details().backups().isPresent()
                 && situation.hasBeenActive()
                 && Filling.of(situation).isEmpty()
-                && !primaries.isEmpty()
-                && primaries.stream().noneMatch(runs -> Guards.canRead(runs, wanted))
+                && primaries(situation).noneMatch(runs -> Guards.canRead(runs, wanted))
                 && attempts(situation).stream()
                         .noneMatch(backup -> backup.status().state() == BackupStatus.State.COMPLETED
                                 || backup.keep().equals(Optional.of(false)));

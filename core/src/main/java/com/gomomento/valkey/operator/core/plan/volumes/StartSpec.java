@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
@@ -13,6 +14,7 @@ import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.PodInputs;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.UpgradeBackup;
 import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Volume;
@@ -57,12 +59,10 @@ record StartSpec(Volume volume, Situation situation) {
                 && PodInputs.hasSidecars(wanted())) {
             return " without sidecars, because a pod with them has failed";
         }
-        return earlier().filter(this::isNeeded).isEmpty()
-                ? ""
-                : " with the image, resources and directives of its last server, because "
-                        + (hasFailed()
-                                ? "a pod with the spec's has failed"
-                                : "the spec's Valkey is too old for its files");
+        return earlier()
+                .flatMap(this::whyNeeded)
+                .map(why -> " with the image, resources and directives of its last server, because " + why)
+                .orElse("");
     }
 
     /** Returns what the next pod is made from. */
@@ -76,8 +76,20 @@ record StartSpec(Volume volume, Situation situation) {
     }
 
     private boolean isNeeded(ClusterSpec earlier) {
-        return hasFailed()
-                || !Guards.canRead(wanted().server().version(), earlier.server().version());
+        return whyNeeded(earlier).isPresent();
+    }
+
+    private Optional<String> whyNeeded(ClusterSpec earlier) {
+        ServerVersion version = earlier.server().version();
+        if (hasFailed()) {
+            return Optional.of("a pod with the spec's has failed");
+        }
+        if (!Guards.canRead(wanted().server().version(), version)) {
+            return Optional.of("the spec's Valkey is too old for its files");
+        }
+        return UpgradeBackup.holdsBack(version, situation)
+                ? Optional.of("the upgrade needs a backup first")
+                : Optional.empty();
     }
 
     private ClusterSpec wanted() {

@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Staging takes the newest backup of production in place, and an upgrade that can't be undone gets its backup. */
 @ScenarioTest
@@ -73,18 +75,28 @@ class RefreshIT {
         assertThat(new Binding(scenario, "shop-valkey").value("password")).isEqualTo(password);
     }
 
-    @Test
-    void anUpgradeToANewFormatWaitsForItsBackup(Scenario scenario) {
+    @ParameterizedTest(name = "named during a hibernation: {0}")
+    @ValueSource(booleans = {false, true})
+    void anUpgradeToANewFormatWaitsForItsBackup(boolean hibernates, Scenario scenario) {
         Backups backups = new Backups(scenario);
         String old =
                 scenario.config("old", scenario.image(Scenario.serverVersions().getLast()), Map.of());
         ValkeyClusterHandle shop = scenario.handle("shop")
-                .create(Backups.spec(old, 1, 0, Map.of("backup", Map.of("store", backups.volume()))));
+                .create(Backups.spec(
+                        old,
+                        1,
+                        0,
+                        Map.of("backup", Map.of("store", backups.volume()), "storage", Map.of("size", "1Gi"))));
         scenario.check(shop).settled(LIMIT);
         shop.writeCanaries();
         Pod before = shop.member(0, true);
 
-        shop.patch(Map.of("configRef", scenario.plainConfig()));
+        if (hibernates) {
+            shop.patch(Map.of("hibernate", true));
+            kubectl(scenario, "wait --for=condition=Hibernating valkeycluster/shop -n --timeout=120s");
+        }
+
+        shop.patch(Map.of("configRef", scenario.plainConfig(), "hibernate", false));
 
         scenario.check(shop).replaced(before, LIMIT);
         assertThat(backups.names()).singleElement().asString().startsWith("shop-before-valkey-9-1-");

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -142,10 +143,9 @@ public record SyncPoint(String stream, Mark primary, SortedMap<NodeId, Mark> rep
                 .map(mark -> new SyncPoint(stream, mark, new TreeMap<>(), Optional.empty()));
     }
 
-    /** True if a replica's file goes on behind the end of the primary's, by the {@link Reading#growth} of both. */
-    public boolean isAhead(NodeId replica, long growth, long growthOfPrimary) {
-        Mark then = replicas.get(replica);
-        return then != null && then.offset - primary.offset + growth > growthOfPrimary;
+    /** Returns by how many bytes the file of one of the {@link #replicas} is longer than the primary's, from the {@link Reading#growth} of both. */
+    public long lead(NodeId replica, long growth, long growthOfPrimary) {
+        return Objects.requireNonNull(replicas.get(replica)).offset - primary.offset + growth - growthOfPrimary;
     }
 
     /** Returns a copy with another {@link #received}. */

@@ -87,6 +87,21 @@ class FindingsAtAStartTest {
         assertThat(Finding.of(world.volume(primary))).isEqualTo(Optional.ofNullable(finding));
     }
 
+    /** A busy operator may find a primary silent while all pods end in order. */
+    @ParameterizedTest
+    @CsvSource({"300, INCONCLUSIVE", "260,", "340,"})
+    void aPrimaryOutOfSightIsNotSuspectIfItsSuccessorsFileEndsWithItsOwn(long growth, Finding finding) {
+        primary.answers = false;
+        world.step();
+        world.kill(List.of(primary, replica));
+        readAsElected();
+        world.reread(primary, files -> files.growth = OptionalLong.of(300));
+        world.reread(replica, files -> files.growth = OptionalLong.of(growth));
+
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(replica));
+        assertThat(Finding.of(world.volume(primary))).isEqualTo(Optional.ofNullable(finding));
+    }
+
     private void readAsElected() {
         world.read(replica, Reading.State.COMPLETE);
         world.reread(replica, files -> files.stoodAt(Role.PRIMARY, scene.nextEpoch(), primary.slots));

@@ -229,9 +229,11 @@ final class LostWrites {
                                 .isPresent();
                 Finding.of(volume)
                         .or(() -> ofFiles(other, situation))
-                        .or(() -> handedOver ? Optional.of(Finding.INCONCLUSIVE) : Optional.empty())
+                        .or(() -> handedOver || FileEnds.isLevel(best, other, situation)
+                                ? Optional.of(Finding.INCONCLUSIVE)
+                                : Optional.empty())
                         .map(found -> found == Finding.RETIRED && !other.isBlank() ? Finding.REPLICA : found)
-                        .map(found -> UnsyncedWrites.areOn(other, best, situation) ? Finding.INCONCLUSIVE : found)
+                        .map(found -> FileEnds.isAhead(other, best, situation) ? Finding.INCONCLUSIVE : found)
                         .ifPresent(found -> draft.volumes().note(volume, Finding.ANNOTATION, found.name()));
             }
         }

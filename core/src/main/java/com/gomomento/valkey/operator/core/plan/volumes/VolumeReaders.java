@@ -104,7 +104,7 @@ final class VolumeReaders {
                 volume,
                 StartPlacement.despiteDrain(StartPlacement.of(volume, situation), volume, situation),
                 Optional.of(situation.spec().server().resources()),
-                SyncPoint.of(volume).or(() -> UnsyncedWrites.since(volume, situation)));
+                SyncPoint.of(volume).or(() -> FileEnds.since(volume, situation)));
     }
 
     private static boolean isToBeRepeated(VolumeReader reader, CandidateVolume candidate, Situation situation) {

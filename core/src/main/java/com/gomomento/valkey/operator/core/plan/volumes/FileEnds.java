@@ -11,10 +11,10 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A power cut takes the last second from a primary's file. This finds the volume of a replica that had synced some of it. */
-final class UnsyncedWrites {
+/** Compares the files of a primary and its replica after both have ended. Each reader counts from the primary's {@link SyncPoint}. */
+final class FileEnds {
 
-    private UnsyncedWrites() {}
+    private FileEnds() {}
 
     /** Returns from where to count the growth of a replica's file. */
     static Optional<SyncPoint> since(Volume replica, Situation situation) {
@@ -23,20 +23,27 @@ final class UnsyncedWrites {
                         primary(replica, id, situation).flatMap(SyncPoint::of).flatMap(point -> point.ofReplica(id)));
     }
 
-    /** True if the readings show that a replica's volume has writes that the volume of its primary lacks. */
-    static boolean areOn(CandidateVolume replica, CandidateVolume primary, Situation situation) {
-        Optional<NodeId> id = id(replica.volume());
-        return id.isPresent()
-                && SyncPoint.of(replica.volume()).isEmpty()
-                && primary(replica.volume(), id.get(), situation).equals(Optional.of(primary.volume()))
-                && growth(replica).isPresent()
-                && growth(primary).isPresent()
-                && SyncPoint.of(primary.volume())
+    /** True if a replica has synced writes that a power cut has taken from the file of its primary. */
+    static boolean isAhead(CandidateVolume replica, CandidateVolume primary, Situation situation) {
+        return lead(replica, primary, situation).filter(bytes -> bytes > 0).isPresent();
+    }
+
+    /** True if both files end at the same place, as they do after a primary has handed over and its successor has taken no write. */
+    static boolean isLevel(CandidateVolume replica, CandidateVolume primary, Situation situation) {
+        return lead(replica, primary, situation).equals(Optional.of(0L));
+    }
+
+    private static Optional<Long> lead(CandidateVolume replica, CandidateVolume primary, Situation situation) {
+        if (SyncPoint.of(replica.volume()).isPresent()
+                || growth(replica).isEmpty()
+                || growth(primary).isEmpty()) {
+            return Optional.empty();
+        }
+        return id(replica.volume())
+                .filter(id -> primary(replica.volume(), id, situation).equals(Optional.of(primary.volume())))
+                .map(id -> SyncPoint.of(primary.volume())
                         .orElseThrow()
-                        .isAhead(
-                                id.get(),
-                                growth(replica).getAsLong(),
-                                growth(primary).getAsLong());
+                        .lead(id, growth(replica).getAsLong(), growth(primary).getAsLong()));
     }
 
     /** Returns the volume of the last primary with which the replica was in sync. */

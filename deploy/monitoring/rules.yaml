@@ -17,12 +17,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.namespace }}/{{ $labels.cluster_name }} is not Active; status.message says why"
-      # A failover takes seconds. A new cluster has no clients yet.
+      # A failover takes seconds. A new cluster has no clients yet, and one that wakes up gets five minutes to load its data.
       - alert: ValkeyClusterUnavailable
         expr: >-
           max by (namespace, cluster_name) (valkey_cluster_condition{type="Available"}) == 0
           unless on (namespace, cluster_name) valkey_cluster_state{state=~"Creating|Failed"} == 1
-          unless on (namespace, cluster_name) valkey_cluster_condition{type="Hibernating"} == 1
+          unless on (namespace, cluster_name) max_over_time(valkey_cluster_condition{type="Hibernating"}[5m]) == 1
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -37,7 +37,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "A server of {{ $labels.namespace }}/{{ $labels.cluster_name }} uses over 90 % of its maxmemory, and will refuse writes at 100 %; raise spec.resources.memory"
+          summary: "A server of {{ $labels.namespace }}/{{ $labels.cluster_name }} uses over 90 % of its maxmemory, and will refuse writes at 100 %; raise spec.resources.memory, and maxmemory if you have set it"
       # A primary refuses writes for a moment when its replica crashes, which shows in one or two samples.
       - alert: ValkeyWritesRefused
         expr: >-
@@ -89,7 +89,7 @@ groups:
         expr: >-
           time() - max by (namespace, cluster_name) (valkey_cluster_backup_next) > 3600
           unless on (namespace, cluster_name) valkey_cluster_state{state="Creating"} == 1
-          unless on (namespace, cluster_name) valkey_cluster_condition{type="Hibernating"} == 1
+          unless on (namespace, cluster_name) max_over_time(valkey_cluster_condition{type="Hibernating"}[5m]) == 1
         for: 5m
         labels: {severity: warning}
         annotations:

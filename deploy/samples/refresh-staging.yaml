@@ -34,6 +34,7 @@ spec:
                   esac; do sleep 5; done
                   field '{.status.restoreRequest.message}{"\n"}'
                   [ "$(field '{.status.restoreRequest.state}')" = Completed ]
+                  field 'The data is of {.status.restore.takenAt}{"\n"}'
                   # Otherwise the backup of the replaced data would never expire.
                   kubectl annotate "valkeybackup/$(field '{.status.restoreRequest.undoBackup}')" valkey.gomomento.com/keep=false
               resources:

@@ -319,10 +319,13 @@ class Plugin(unittest.TestCase):
         self.assertNotIn("No Deployment", "".join(self.run_plugin("explain", "orders")))
 
     def test_restore_from_the_source_takes_the_newest_backup_unless_one_is_named(self) -> None:
+        self.run_plugin("restore", "orders", "--from-source", "--yes", fails="orders names no store that it was made from")
+        copy: Tree = STORE | {"bootstrap": {"restore": {"store": {}}}}
+        self.given(copy, {})
         for words, backup_name in ((), "source/@newest"), (("monday",), "source/monday"):
             self.run_plugin("restore", "orders", "--from-source", *words, "--yes", "--no-wait")
             self.assertIn(f"restore={backup_name} 1 ", (self.folder / "calls").read_text().splitlines()[-1])
-        self.given(STORE | {"hibernate": True}, {})
+        self.given(copy | {"hibernate": True}, {})
         self.run_plugin("restore", "orders", "--from-source", "--yes", fails="orders hibernates")
 
     def test_no_command_takes_the_mover_for_a_server(self) -> None:

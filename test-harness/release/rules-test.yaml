@@ -151,6 +151,22 @@ tests:
       - expr: count(ALERTS)
         eval_time: 190m
         exp_samples: []
+  - name: a wake-up that takes minutes, and one that does not end
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_condition{namespace="shop",cluster_name="dev",type="Hibernating"}'
+        values: 1x10 stale
+      - series: 'valkey_cluster_condition{namespace="shop",cluster_name="dev",type="Available"}'
+        values: 0x30
+      - series: 'kube_deployment_status_replicas_available{deployment="valkey-operator"}'
+        values: 1x30
+    promql_expr_test:
+      - expr: count(ALERTS)
+        eval_time: 14m
+        exp_samples: []
+      - expr: count(ALERTS{alertname="ValkeyClusterUnavailable",alertstate="firing"})
+        eval_time: 18m
+        exp_samples: [{value: 1}]
   - name: a drop of keys until the user has answered
     interval: 1m
     input_series:

@@ -63,13 +63,15 @@ class RefreshIT {
                         .matches("(?s).*(Complete|Failed).*"));
 
         assertThat(kubectl(scenario, "logs job/monday -n"))
-                .contains("backup second is restored", "valkeybackup.valkey.gomomento.com/");
+                .contains("backup second is restored", "The data is of 2", "valkeybackup.valkey.gomomento.com/");
         assertThat(kubectl(scenario, "valkey cli shop-valkey -n -- get week").strip())
                 .isEqualTo("second");
         assertThatThrownBy(() -> kubectl(scenario, "valkey restore shop-valkey --from-source third --yes -n"))
                 .hasMessageContainingAll("nothing was changed", "second");
         assertThat(kubectl(scenario, "valkey restore shop-valkey --from-source first --yes -n"))
-                .contains("Completed");
+                .contains("Completed", "the data is of 2");
+        assertThatThrownBy(() -> kubectl(scenario, "valkey restore production --from-source -n"))
+                .hasMessageContaining("production names no store that it was made from");
         assertThat(kubectl(scenario, "valkey cli shop-valkey -n -- get week").strip())
                 .isEqualTo("first");
         assertThat(new Binding(scenario, "shop-valkey").value("password")).isEqualTo(password);

@@ -1,10 +1,10 @@
 package com.gomomento.valkey.operator.core.access;
 
+import com.gomomento.valkey.operator.core.model.FirstFew;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** What the status says about users and certificates that are not in force yet. */
 public final class AccessMessages {
@@ -89,8 +89,7 @@ public final class AccessMessages {
     }
 
     private static String names(Set<NodeName> members) {
-        return members.stream().limit(NAMED).map(NodeName::value).collect(Collectors.joining(", "))
-                + (members.size() > NAMED ? ", ..." : "");
+        return FirstFew.of(members.stream(), NAMED);
     }
 
     /** Reports that an ACL rule names a command which the servers don't know yet, while a rolling update brings modules. */

@@ -1,6 +1,6 @@
 package com.gomomento.valkey.operator.core.declare;
 
-import java.util.List;
+import com.gomomento.valkey.operator.core.model.FirstFew;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,10 +30,6 @@ final class Choices {
     }
 
     private static Optional<String> words(Stream<String> names) {
-        List<String> first = names.limit(SHOWN + 1).toList();
-        if (first.size() > SHOWN) {
-            return Optional.of(String.join(", ", first.subList(0, SHOWN)) + ", ...");
-        }
-        return first.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", first));
+        return Optional.of(FirstFew.of(names, SHOWN)).filter(text -> !text.isEmpty());
     }
 }

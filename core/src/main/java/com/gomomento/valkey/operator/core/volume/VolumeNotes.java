@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +66,10 @@ public final class VolumeNotes {
 
     /** When the operator last asked for a larger size, in seconds since 1970. */
     public static final String RESIZED_AT = PREFIX + "resized-at";
+
+    /** Orders volumes by the epoch of their {@link #POSITION}. One without it comes first. */
+    public static final Comparator<Volume> BY_EPOCH =
+            Comparator.comparing(volume -> position(volume).map(Position::epoch).orElse(0L));
 
     private VolumeNotes() {}
 

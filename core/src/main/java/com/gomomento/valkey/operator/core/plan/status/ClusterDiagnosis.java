@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
+import com.gomomento.valkey.operator.core.model.FirstFew;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
@@ -23,7 +24,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Tells what is wrong with the cluster as a whole: what it waits for, which slots are not served, and where views differ. */
 final class ClusterDiagnosis {
@@ -87,12 +87,8 @@ final class ClusterDiagnosis {
                 && member.pod().filter(PodView::ready).isEmpty();
     }
 
-    /** Names only the first few, so that the rest of the message stays in sight. */
     static String joined(List<?> names) {
-        return names.stream()
-                .limit(NAMED)
-                .map(String::valueOf)
-                .collect(Collectors.joining(", ", "", names.size() > NAMED ? ", ..." : ""));
+        return FirstFew.of(names.stream(), NAMED);
     }
 
     /** Reports crashes even if the dead pod is gone already, because its last log lines explain why there is no progress. */

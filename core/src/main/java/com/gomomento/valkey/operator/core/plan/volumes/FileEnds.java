@@ -7,7 +7,6 @@ import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.SyncPoint;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -53,8 +52,7 @@ final class FileEnds {
                         && SyncPoint.of(volume)
                                 .filter(point -> point.replicas().containsKey(id))
                                 .isPresent())
-                .max(Comparator.comparing(volume ->
-                        VolumeNotes.position(volume).map(Position::epoch).orElse(0L)));
+                .max(VolumeNotes.BY_EPOCH);
     }
 
     private static Optional<NodeId> id(Volume volume) {

@@ -18,7 +18,6 @@ import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import com.gomomento.valkey.operator.core.plan.situation.WaitsUntil;
 import com.gomomento.valkey.operator.core.volume.EarlierDoubt;
 import com.gomomento.valkey.operator.core.volume.Finding;
-import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.UnusedTime;
@@ -28,7 +27,6 @@ import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -197,8 +195,7 @@ public final class RetireVolumesRule implements Rule.Repair {
                         .filter(other ->
                                 other.shard().equals(shard.id()) && VolumeNotes.has(other, VolumeNotes.COMPLETE))
                         .filter(situation.volumes().own()::contains)
-                        .max(Comparator.comparing(other ->
-                                VolumeNotes.position(other).map(Position::epoch).orElse(0L)))
+                        .max(VolumeNotes.BY_EPOCH)
                         .equals(Optional.of(volume));
         if (isSpare) {
             draft.waitUntil("a replica of shard " + shard.id().index() + " has written its append-only file");

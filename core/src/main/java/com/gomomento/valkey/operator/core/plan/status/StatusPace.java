@@ -38,11 +38,16 @@ public record StatusPace(ClusterStatus status, Instant at) {
         return new StatusPace(wanted, now);
     }
 
-    /** Returns the status without what only people read: its message, the slots of each pod, and a mover's progress. */
+    /** Returns the status without what only people read: its message, its advice, the slots of each pod, and a mover's progress. */
     private static ClusterStatus forPrograms(ClusterStatus status) {
         return status.with()
                 .message("")
-                .conditions(status.withMessage("").conditions())
+                .conditions(status.withMessage("").conditions().stream()
+                        .map(condition -> condition.type().equals(Advice.CONDITION)
+                                ? new ClusterStatus.Condition(
+                                        condition.type(), condition.holds(), condition.reason(), "")
+                                : condition)
+                        .toList())
                 .nodes(status.nodes().stream()
                         .map(node -> new ClusterStatus.Node(
                                 node.name(), node.shard(), node.role(), node.lifecycle(), node.ready()))

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,12 +84,11 @@ class RefreshIT {
         Backups backups = new Backups(scenario);
         String old =
                 scenario.config("old", scenario.image(Scenario.serverVersions().getLast()), Map.of());
-        ValkeyClusterHandle shop = scenario.handle("shop")
-                .create(Backups.spec(
-                        old,
-                        1,
-                        0,
-                        Map.of("backup", Map.of("store", backups.volume()), "storage", Map.of("size", "1Gi"))));
+        Map<String, Object> fields = new HashMap<>(Map.of("backup", Map.of("store", backups.volume())));
+        if (hibernates) {
+            fields.put("storage", Map.of("size", "1Gi"));
+        }
+        ValkeyClusterHandle shop = scenario.handle("shop").create(Backups.spec(old, 1, 0, fields));
         scenario.check(shop).settled(LIMIT);
         shop.writeCanaries();
         Pod before = shop.member(0, true);

@@ -145,6 +145,7 @@ public record MoverTask(String token, Job job, Optional<Servers> servers, Option
      * One server.
      *
      * @param memoryLimitBytes of its container; 0 if it has none
+     * @param hasVolume true if it writes its append-only file to a volume
      */
-    public record Node(NodeName name, String ip, NodeId id, long memoryLimitBytes) {}
+    public record Node(NodeName name, String ip, NodeId id, long memoryLimitBytes, boolean hasVolume) {}
 }

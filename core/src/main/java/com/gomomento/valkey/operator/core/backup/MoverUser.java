@@ -11,7 +11,7 @@ public enum MoverUser {
      */
     BACKUP("backup", "resetkeys resetchannels -@all +psync +replconf +info +cluster|nodes +config|get +module|list"),
     /** Replaces all keys of a cluster with those of files. Append-only files are replayed like an import. See also {@link #REFILL_RIGHTS}. */
-    RESTORE("restore", MoverUser.REPLAY),
+    RESTORE("restore", MoverUser.REPLAY + " +bgrewriteaof"),
 
     /** Repeats the writes of another server, and asks which of that server's commands the cluster's clients may run. */
     IMPORT("import", MoverUser.REPLAY + " +acl|dryrun");

@@ -18,6 +18,9 @@ public final class VolumeDirectives {
     /** Directive: when the server forces writes to the disk. */
     public static final String FSYNC = "appendfsync";
 
+    /** The value of {@link #FSYNC} while the mover of a restore tells the server when to sync. */
+    public static final String FSYNC_BY_MOVER = "no";
+
     /** Directive: the server does not rewrite a smaller append-only file. */
     public static final String REWRITE_FROM = "auto-aof-rewrite-min-size";
 

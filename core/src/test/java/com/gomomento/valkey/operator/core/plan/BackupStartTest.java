@@ -255,7 +255,7 @@ class BackupStartTest {
     }
 
     private static MoverTask.Node server(SceneNode node) {
-        return new MoverTask.Node(node.name, node.ip, node.id, 100 * MIB);
+        return new MoverTask.Node(node.name, node.ip, node.id, 100 * MIB, false);
     }
 
     private static void assertWaits(BackupScene world, String until) {

@@ -5,6 +5,7 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.said;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.scene.Scene;
@@ -93,6 +94,29 @@ class VolumeUpkeepTest {
         world.refill(primary);
 
         assertThat(told(VolumeDirectives.FSYNC)).isEqualTo(Map.of(primary.name, "always", replica.name, "always"));
+    }
+
+    @Test
+    void aRestorePutsOffTheRewritesOfItsShard() {
+        List.of(primary, replica, scene.node(1, 0))
+                .forEach(node -> node.tells.put(VolumeDirectives.REWRITE_FROM, USUAL));
+        world.refill(primary);
+
+        assertThat(told(VolumeDirectives.REWRITE_FROM)).isEqualTo(Map.of(primary.name, HALF, replica.name, HALF));
+    }
+
+    @Test
+    void aServerSyncsWhenTheMoverSaysOnlyWhileThatMoverRuns() {
+        primary.tells.put(VolumeDirectives.FSYNC, VolumeDirectives.FSYNC_BY_MOVER);
+        world.refill(primary);
+        assertThat(told(VolumeDirectives.FSYNC)).containsEntry(primary.name, "always");
+
+        Fill waiting = scene.told.orElseThrow().fill().orElseThrow();
+        scene.told = Optional.of(scene.statusWith(waiting.with(new Fill.Attempt(1, "inputs", 0, Optional.empty()))));
+        assertThat(told(VolumeDirectives.FSYNC)).isEqualTo(Map.of(replica.name, "always"));
+
+        scene.told = Optional.of(scene.statusWith(waiting.in(Fill.State.COMPLETED, "")));
+        assertThat(told(VolumeDirectives.FSYNC)).isEqualTo(Map.of(primary.name, "everysec"));
     }
 
     @Test

@@ -208,10 +208,17 @@ final class MoverFiles {
 
     private static Map<String, Object> node(MoverTask.Node node) {
         return Map.of(
-                "pod", node.name().value(),
-                "ip", node.ip(),
-                "port", ServerConfig.CLIENT_PORT,
-                "id", node.id().value(),
-                "memoryLimitBytes", node.memoryLimitBytes());
+                "pod",
+                node.name().value(),
+                "ip",
+                node.ip(),
+                "port",
+                ServerConfig.CLIENT_PORT,
+                "id",
+                node.id().value(),
+                "memoryLimitBytes",
+                node.memoryLimitBytes(),
+                "hasVolume",
+                node.hasVolume());
     }
 }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.mover.imports;
 
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Source;
+import com.gomomento.valkey.operator.mover.task.Workers;
 import com.gomomento.valkey.operator.mover.wire.Info;
 import java.io.IOException;
 import java.nio.file.Files;

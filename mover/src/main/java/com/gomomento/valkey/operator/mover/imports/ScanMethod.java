@@ -4,6 +4,7 @@ import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
 
 import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
 import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Workers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -236,6 +236,7 @@ final class Input {
 
     /** A stated length may be damaged, so memory is taken as bytes arrive. Only an element that can't be held twice gets it at once. */
     private byte[] collect(Head head) throws IOException {
+        payload.reserve(head.length());
         if (head.length() > buffer.length && head.length() <= LONGEST_TEXT) {
             ByteArrayOutputStream arrived = new ByteArrayOutputStream();
             read(head, (bytes, from, to) -> arrived.write(bytes, from, to - from));

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Collects the bytes of one value after another. It grows in chunks as bytes arrive, so a value is never held twice and a stated length
@@ -21,9 +22,13 @@ final class Payload {
 
     private static final int CHUNK = 1 << 16;
 
+    /** More than a value has that is sent whole because it is small. */
+    private static final long LARGE = 2 << 20;
+
     private final List<byte[]> chunks = new ArrayList<>(List.of(new byte[256]));
     private final byte[] scratch = new byte[FOOTER_BYTES];
     private final long limit;
+    private ReentrantLock largeValue = new ReentrantLock();
     private long size;
     private boolean keeping;
     private int generation;
@@ -32,15 +37,33 @@ final class Payload {
         this.limit = limit;
     }
 
-    /** Forgets the last value. Unless {@code keep}, the next one is only measured. */
-    void begin(int type, boolean keep) {
+    void holdLargeValuesWith(ReentrantLock shared) {
+        largeValue = shared;
+    }
+
+    /** Waits until this many bytes of the present value may be in memory. */
+    void reserve(long bytes) {
+        if (bytes > LARGE && !largeValue.isHeldByCurrentThread()) {
+            largeValue.lock();
+        }
+    }
+
+    /** Forgets the last value, and lets another reader hold a large one. */
+    void drop() {
         if (chunks.size() > 1) {
             chunks.subList(1, chunks.size()).clear();
         }
+        generation++;
+        if (largeValue.isHeldByCurrentThread()) {
+            largeValue.unlock();
+        }
+    }
+
+    /** Begins a value after {@link #drop}. Unless {@code keep}, it is only measured. */
+    void begin(int type, boolean keep) {
         chunks.getFirst()[0] = (byte) type;
         size = 1;
         keeping = keep;
-        generation++;
     }
 
     long size() {
@@ -82,6 +105,7 @@ final class Payload {
             int index = (int) (size / CHUNK);
             int offset = (int) (size % CHUNK);
             if (index == chunks.size()) {
+                reserve(size);
                 chunks.add(new byte[CHUNK]);
             }
             int count = Math.min(to - at, CHUNK - offset);

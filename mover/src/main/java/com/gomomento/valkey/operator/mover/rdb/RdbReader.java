@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -48,6 +49,7 @@ public final class RdbReader {
     private static final int SELECT_DB = 254;
     private static final int END = 255;
 
+    private final Payload payload;
     private final Input in;
     private final Values values;
     private final IntPredicate keeps;
@@ -73,7 +75,7 @@ public final class RdbReader {
     }
 
     private RdbReader(InputStream stream, long maxValueBytes, IntPredicate keeps, boolean splits) {
-        Payload payload = new Payload(maxValueBytes);
+        this.payload = new Payload(maxValueBytes);
         this.in = new Input(stream, payload);
         this.splitter = new Splitter(in, payload, splits);
         this.values = new Values(in, payload, splitter);
@@ -103,6 +105,16 @@ public final class RdbReader {
     /** Only measures the values of keys with other names, so that no limit applies to them. */
     public void keepOnly(Predicate<byte[]> names) {
         wanted = names;
+    }
+
+    /** Takes this lock while it holds more than 2 MiB of a value. So readers that share the lock need the memory for only one such value. */
+    public void holdLargeValuesWith(ReentrantLock shared) {
+        payload.holdLargeValuesWith(shared);
+    }
+
+    /** Forgets the last value, as {@link #next} does. */
+    public void dropValue() {
+        payload.drop();
     }
 
     /** Lets the stream go on after the checksum, as an append-only file does. {@link #rest} then has its commands. */
@@ -155,6 +167,7 @@ public final class RdbReader {
 
     private Optional<Entry> nextEntry() throws IOException {
         splitter.skipUnread();
+        dropValue();
         while (!ended) {
             int code = in.u8();
             if (code < FIRST_OPCODE && (valkey || code != RAM_LRU)) {

@@ -18,11 +18,11 @@ import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The first pass. It reads the files to their ends, refuses what can't work, and changes nothing in the servers. */
 final class CheckPass {
@@ -45,10 +45,13 @@ final class CheckPass {
     private final Store store;
     private final Progress progress;
 
+    private final SideBySide readers = new SideBySide();
+    private final Set<String> triedModules = ConcurrentHashMap.newKeySet();
+
+    /** The monitor of this pass guards this and the next three. */
     private final MemoryNeeds needs = new MemoryNeeds();
+
     private final Map<String, Long> checksums = new HashMap<>();
-    private final Extras extras = new Extras();
-    private final Set<String> triedModules = new HashSet<>();
     private final BitSet usedSlots = new BitSet();
     private Instant takenAt = Instant.MAX;
 
@@ -66,9 +69,13 @@ final class CheckPass {
         long copyEnds = System.currentTimeMillis()
                 + files.stream().mapToLong(RestoreFile::bytes).sum() / SLOW_BYTES_A_MILLISECOND;
         try (Target target = Target.open(cluster, slots)) {
-            for (RestoreFile file : files) {
-                read(file, new FileCheck(target, copyEnds), target.largestValue());
-            }
+            // Evictions of what an earlier attempt has left behind say nothing about this one.
+            target.allowEvictions(_ -> 100);
+            Extras extras = new Extras(files);
+            readers.forEach(
+                    files,
+                    target.primaries(),
+                    file -> read(file, new FileCheck(target, extras, copyEnds), target.largestValue()));
             // Only now, so that the message has the whole need.
             for (Primary primary : target.primaries()) {
                 needs.requireRoomIn(new Room(primary, files), refill, mode.needsSpareMemory());
@@ -80,11 +87,12 @@ final class CheckPass {
 
     private void read(RestoreFile file, FileCheck check, long largestValue) {
         MessageDigest sha256 = Manifest.newDigest();
+        long checksum;
         try (InputStream in = file.content(
                 file.sha256().isPresent() ? store.read(file.path(), sha256) : store.read(file.path()), progress)) {
             RdbReader reader = RdbReader.withModuleValues(in, largestValue);
             try {
-                FileScan.run(file, reader, check);
+                readers.scan(file, reader, check);
             } catch (RdbException e) {
                 if (e.reason() != RdbException.Reason.UNSUPPORTED) {
                     throw file.damaged(e.getMessage());
@@ -96,13 +104,17 @@ final class CheckPass {
             } catch (Refusal e) {
                 throw unlessDamaged(file, reader, e);
             }
-            checksums.put(file.path(), reader.checksum());
+            checksum = reader.checksum();
         } catch (IOException e) {
             throw new Failure(file.location() + " can't be read: " + e.getMessage(), e);
         }
         file.verify(sha256);
         mode.endFile(check.own, file);
-        needs.include(check.own);
+        synchronized (this) {
+            checksums.put(file.path(), checksum);
+            needs.include(check.own);
+            usedSlots.or(check.ownSlots);
+        }
     }
 
     /** Prefers a wrong checksum as the reason. A damaged byte can look like any type or database, which would mislead the user. */
@@ -110,7 +122,7 @@ final class CheckPass {
         return reader.restShowsDamage() ? file.damaged("is damaged: its checksum is wrong") : refusal;
     }
 
-    private void taken(Instant time) {
+    private synchronized void taken(Instant time) {
         if (time.isBefore(takenAt)) {
             takenAt = time;
             progress.takenAt(time);
@@ -120,20 +132,20 @@ final class CheckPass {
     private final class FileCheck implements FileScan.Visitor {
 
         private final Target target;
+        private final Extras extras;
         private final long copyEnds;
         private final MemoryNeeds own = new MemoryNeeds();
+        private final BitSet ownSlots = new BitSet();
 
-        FileCheck(Target target, long copyEnds) {
+        FileCheck(Target target, Extras extras, long copyEnds) {
             this.target = target;
+            this.extras = extras;
             this.copyEnds = copyEnds;
-
-            // Evictions of what an earlier attempt has left behind say nothing about this one.
-            target.allowEvictions(_ -> 100);
         }
 
         @Override
         public void key(int slot, Entry.Key key) throws IOException {
-            usedSlots.set(slot);
+            ownSlots.set(slot);
             Primary primary = target.primaryOf(slot);
             if (RestoreTask.longExpired(key)) {
                 mode.passOver(own, key, primary);
@@ -155,7 +167,7 @@ final class CheckPass {
 
         @Override
         public void other(Entry entry, RestoreFile file) {
-            extras.add(entry, file);
+            extras.add(entry, file, _ -> {});
             if (entry instanceof Entry.Aux(String name, String value)
                     && file.takenAt().isEmpty()
                     && name.equals("ctime")

@@ -21,9 +21,10 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 
 /** The second pass, which writes. A refill only adds: its servers may hold live keys and functions. */
-final class CopyPass implements FileScan.Visitor {
+final class CopyPass {
 
     /**
      * Counts the keys that were left out for a valid reason.
@@ -39,25 +40,27 @@ final class CopyPass implements FileScan.Visitor {
     private final Store store;
     private final Progress progress;
 
-    private final Extras extras = new Extras();
-    private boolean replace;
-    private long now = System.currentTimeMillis();
-    private long unreported;
-    private long expired;
-    private long lasting;
+    private final List<RestoreFile> files;
+    private final Extras extras;
+    private final SideBySide readers = new SideBySide();
+    private final LongAdder expired = new LongAdder();
+    private final LongAdder lasting = new LongAdder();
 
-    CopyPass(Target target, boolean refill, Store store, Progress progress) {
+    CopyPass(List<RestoreFile> files, Target target, boolean refill, Store store, Progress progress) {
+        this.files = files;
         this.target = target;
         this.refill = refill;
         this.store = store;
         this.progress = progress;
+        this.extras = new Extras(files);
     }
 
     /** Copies the files. {@code checksums} are those of a check by this mover; without them, the manifest's must do. */
-    Skipped run(List<RestoreFile> files, Optional<Map<String, Long>> checksums) {
+    Skipped run(Optional<Map<String, Long>> checksums) {
         try {
             // A refill shares its servers with live keys, and a cache that drops some is better than an empty one.
             target.allowEvictions(primary -> refill ? 100 : new Room(primary, files).evictablePercent());
+            target.syncInBatches();
             if (!refill) {
                 empty();
             }
@@ -66,9 +69,8 @@ final class CopyPass implements FileScan.Visitor {
                     .filter(room -> room.loanBytes() > 0)
                     .toList();
             tight.forEach(room -> setMaxmemory(room.primary(), room.loanBytes()));
-            for (RestoreFile next : files) {
-                copy(next, checksums.map(known -> known.get(next.path())));
-            }
+            readers.forEach(
+                    files, target.primaries(), file -> copy(file, checksums.map(known -> known.get(file.path()))));
             target.finish();
             if (!refill) {
                 count();
@@ -78,7 +80,7 @@ final class CopyPass implements FileScan.Visitor {
         } catch (IOException e) {
             throw new Failure("a server has answered the mover with: " + e.getMessage(), e);
         }
-        return new Skipped(expired, target.takenKeys(), target.evictedKeys());
+        return new Skipped(expired.sum(), target.takenKeys(), target.evictedKeys());
     }
 
     /** Returns sentences about what the files held beside keys, and did not get into the cluster. */
@@ -113,15 +115,12 @@ final class CopyPass implements FileScan.Visitor {
     }
 
     private void copy(RestoreFile file, Optional<Long> checksum) {
-        // Among plain files, the first that has a key wins. A backup has each key once, and overwrites what a stray
-        // mover wrote.
-        replace = !refill && file.sha256().isPresent();
         String changed = file.location() + " has changed since it was checked";
         MessageDigest sha256 = Manifest.newDigest();
         try (InputStream in = file.content(
                 checksum.isPresent() ? store.read(file.path()) : store.read(file.path(), sha256), progress)) {
             RdbReader reader = RdbReader.inPieces(in, target.largestValue());
-            FileScan.run(file, reader, this);
+            readers.scan(file, reader, new FileCopy(file));
             if (checksum.isEmpty()) {
                 file.verify(sha256);
             } else if (reader.checksum() != checksum.get()) {
@@ -137,33 +136,45 @@ final class CopyPass implements FileScan.Visitor {
         }
     }
 
-    @Override
-    public void other(Entry entry, RestoreFile file) {
-        extras.add(entry, file).ifPresent(this::load);
-    }
+    private final class FileCopy implements FileScan.Visitor {
+        private final boolean replace;
+        private long now = System.currentTimeMillis();
+        private long unreported;
 
-    @Override
-    public void key(int slot, Entry.Key key) throws IOException {
-        // The server's clock decides about the keys that have only just expired.
-        if (!RestoreTask.longExpired(key)) {
-            target.restore(key, replace);
+        FileCopy(RestoreFile file) {
+            // Among plain files, the first that has a key wins. A backup has each key once, and overwrites what a
+            // stray mover wrote.
+            this.replace = !refill && file.sha256().isPresent();
         }
-        if (key.expiresAt() != 0 && key.expiresAt() <= now) {
-            expired++;
-            return;
-        }
-        unreported++;
-        if (key.expiresAt() == 0 && key.value().kind() != Value.Kind.HASH_WITH_TTLS) {
-            lasting++;
-        }
-    }
 
-    @Override
-    public void step() {
-        progress.add(unreported, 0);
-        unreported = 0;
-        now = System.currentTimeMillis();
-        target.verifyIfDue();
+        @Override
+        public void other(Entry entry, RestoreFile file) {
+            extras.add(entry, file, CopyPass.this::load);
+        }
+
+        @Override
+        public void key(int slot, Entry.Key key) throws IOException {
+            // The server's clock decides about the keys that have only just expired.
+            if (!RestoreTask.longExpired(key)) {
+                target.restore(key, replace);
+            }
+            if (key.expiresAt() != 0 && key.expiresAt() <= now) {
+                expired.increment();
+                return;
+            }
+            unreported++;
+            if (key.expiresAt() == 0 && key.value().kind() != Value.Kind.HASH_WITH_TTLS) {
+                lasting.increment();
+            }
+        }
+
+        @Override
+        public void step() {
+            progress.add(unreported, 0);
+            unreported = 0;
+            now = System.currentTimeMillis();
+            target.verifyIfDue();
+        }
     }
 
     /** Counts the keys, because the mover of an earlier attempt may have flushed the servers meanwhile. No reply to a write would show that. */
@@ -176,7 +187,7 @@ final class CopyPass implements FileScan.Visitor {
                 found += counts.number("keys") - counts.number("expires");
             }
         }
-        long expected = lasting - target.takenKeys() - target.evictedKeys();
+        long expected = lasting.sum() - target.takenKeys() - target.evictedKeys();
         if (found < expected) {
             throw new Failure("the servers hold " + found + " of the " + expected
                     + " restored keys without a TTL, so somebody else has deleted keys");

@@ -8,12 +8,12 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
-/** What the files of a restore hold beside keys. */
+/** What the files of a restore hold beside keys. The result does not depend on which file is read first. */
 final class Extras {
 
     /** Libraries are held to compare those of later files. */
@@ -22,19 +22,25 @@ final class Extras {
     /** How many names a note for users lists. */
     private static final int MOST_NAMES = 5;
 
-    private final Map<String, Entry.Function> libraries = new HashMap<>();
+    /** A library, and the place in the list of the first file that has it. */
+    private record Known(Entry.Function library, int file) {}
+
+    private final List<RestoreFile> files;
+    private final Map<String, Known> libraries = new HashMap<>();
     private final SortedSet<String> disputed = new TreeSet<>();
     private final SortedSet<String> moduleData = new TreeSet<>();
     private final SortedSet<String> bases = new TreeSet<>();
     private SlotSet importing = SlotSet.EMPTY;
     private long functionBytes;
 
-    /** Takes an entry that is no key. Returns it if it is a library that no earlier file had. */
-    Optional<Entry.Function> add(Entry entry, RestoreFile file) {
+    Extras(List<RestoreFile> files) {
+        this.files = files;
+    }
+
+    /** Takes an entry that is no key. {@code load} gets a library that is new, or that takes the place of a later file's. */
+    synchronized void add(Entry entry, RestoreFile file, Consumer<Entry.Function> load) {
         switch (entry) {
-            case Entry.Function library -> {
-                return isNew(library) ? Optional.of(library) : Optional.empty();
-            }
+            case Entry.Function library -> add(new Known(library, files.indexOf(file)), load);
             case Entry.ModuleData(String module) -> note(moduleData, module);
             case Entry.ImportingSlots(SlotSet some) -> importing = importing.plus(some.and(file.slots()));
             case Entry.Aux(String name, String value) -> {
@@ -44,21 +50,27 @@ final class Extras {
             }
             case Entry.Key _ -> throw new IllegalArgumentException("a key is no extra");
         }
-        return Optional.empty();
     }
 
-    private boolean isNew(Entry.Function library) {
-        Entry.Function known = libraries.putIfAbsent(library.library(), library);
+    private void add(Known next, Consumer<Entry.Function> load) {
+        Entry.Function library = next.library();
+        Known known = libraries.get(library.library());
+        boolean same = known != null && Arrays.equals(known.library().code(), library.code());
         if (known == null) {
             functionBytes += library.code().length + 100;
-        } else if (!Arrays.equals(known.code(), library.code())) {
+        } else if (!same) {
             note(disputed, library.library());
         }
         if (functionBytes > MOST_FUNCTION_BYTES) {
             throw new Refusal("the data has more than " + (MOST_FUNCTION_BYTES >> 20)
                     + " MiB of functions; delete some in the source, and save the data again");
         }
-        return known == null;
+        if (known == null || next.file() < known.file()) {
+            libraries.put(library.library(), next);
+            if (!same) {
+                load.accept(library);
+            }
+        }
     }
 
     private static void note(Set<String> names, String name) {
@@ -68,7 +80,7 @@ final class Extras {
     }
 
     /** Returns sentences about what did not get into the cluster. */
-    List<String> notes() {
+    synchronized List<String> notes() {
         List<String> notes = new ArrayList<>();
         bases.forEach(
                 base -> notes.add(

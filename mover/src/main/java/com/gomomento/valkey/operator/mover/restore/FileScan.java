@@ -41,7 +41,8 @@ final class FileScan {
 
     private FileScan() {}
 
-    static void run(RestoreFile file, RdbReader reader, Visitor visitor) throws IOException {
+    /** {@code mayEnd} runs before each step, and ends the scan by throwing. */
+    static void run(RestoreFile file, RdbReader reader, Visitor visitor, Runnable mayEnd) throws IOException {
         SlotSet slots = file.slots();
         LastSlot last = new LastSlot();
         reader.keepOnly(name -> file.slots().contains(last.of(name)));
@@ -63,6 +64,7 @@ final class FileScan {
             if (reader.position() - reported >= STEP_BYTES) {
 
                 reported = reader.position();
+                mayEnd.run();
                 visitor.step();
             }
         }

@@ -93,8 +93,8 @@ public record RestoreTask(Task task, Progress progress) {
         try (Target target = Target.open(task.cluster(), slots)) {
             // The wait may have been long, and the data must not be deleted while the store is away.
             files.getFirst().requireIn(store);
-            CopyPass copy = new CopyPass(target, refill, store, progress);
-            notes.addAll(notes(copy.run(files, findings.map(CheckPass.Findings::checksums)), refill));
+            CopyPass copy = new CopyPass(files, target, refill, store, progress);
+            notes.addAll(notes(copy.run(findings.map(CheckPass.Findings::checksums)), refill));
             notes.addAll(copy.notes());
         }
         if (!refill) {

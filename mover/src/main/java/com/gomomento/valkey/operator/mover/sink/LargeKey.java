@@ -27,8 +27,10 @@ final class LargeKey implements Pieces {
         DROPPED
     }
 
+    private final ShardWriter shard;
     private final Pipeline pipeline;
-    private final Runnable afterPiece;
+    private final Runnable betweenTurns;
+    private final int database;
     private final byte[] name;
     private final byte[] scratch;
     private final SentCommand piece;
@@ -39,9 +41,12 @@ final class LargeKey implements Pieces {
     private boolean hasPlaceholder;
     private long renewedAt;
 
-    LargeKey(Pipeline pipeline, Runnable afterPiece, byte[] name) {
-        this.pipeline = pipeline;
-        this.afterPiece = afterPiece;
+    /** Each piece has a turn of its own at the shard, because reading the next one may have to wait for another thread's memory. */
+    LargeKey(ShardWriter shard, Runnable betweenTurns, int database, byte[] name) {
+        this.shard = shard;
+        this.pipeline = shard.pipeline();
+        this.betweenTurns = betweenTurns;
+        this.database = database;
         this.name = name;
         this.scratch = ScratchKeys.in(KeySlot.of(name), "large");
         this.piece = new SentCommand.Piece(name);
@@ -88,21 +93,31 @@ final class LargeKey implements Pieces {
         List<byte[]> all = new ArrayList<>(Arrays.asList(words((Object[]) command.split(" ", -1))));
         all.add(scratch);
         all.addAll(arguments);
-        pipeline.send(piece, all.toArray(byte[][]::new));
-        if (!exists || pipeline.sentBytes() - renewedAt >= RENEWAL_BYTES) {
-            pipeline.send(piece, words("PEXPIRE", scratch, TTL_MILLIS, exists ? "XX" : "NX"));
-            renewedAt = pipeline.sentBytes();
-            exists = true;
-            afterPiece.run();
-        }
+        shard.inTurn(() -> {
+            pipeline.select(database, true);
+            pipeline.send(piece, all.toArray(byte[][]::new));
+            if (!exists || pipeline.sentBytes() - renewedAt >= RENEWAL_BYTES) {
+                pipeline.send(piece, words("PEXPIRE", scratch, TTL_MILLIS, exists ? "XX" : "NX"));
+                renewedAt = pipeline.sentBytes();
+                exists = true;
+                shard.pace();
+            }
+        });
+        betweenTurns.run();
     }
 
     /** Gives the value its name and its TTL, which is 0 for none. Unless {@code replace}, an existing key stays. */
     Result finish(long expiresAt, boolean replace) {
         sendElements();
-        if (!exists) {
-            return Result.WRITTEN;
-        }
+        return shard.inTurn(() -> {
+            pipeline.select(database, true);
+            Result result = exists ? rename(expiresAt, replace) : Result.WRITTEN;
+            pipeline.countKey(result == Result.TAKEN);
+            return result;
+        });
+    }
+
+    private Result rename(long expiresAt, boolean replace) {
         if (pipeline.ask(words("PEXPIRE", scratch, TTL_MILLIS, "XX")) instanceof Reply.Int(long renewed)
                 && renewed == 0) {
             pipeline.send(piece, words("UNLINK", scratch));

@@ -125,7 +125,7 @@ final class PrimaryWatch {
     }
 
     /** {@code WAIT} covers the writes of its own connection, and counts no replica that is still in its full sync. */
-    private boolean caughtUp() {
+    boolean caughtUp() {
         try {
             boolean caughtUp = replicas == 0
                     || pipeline.ask("WAIT", Integer.toString(replicas), "1000").number() >= replicas;

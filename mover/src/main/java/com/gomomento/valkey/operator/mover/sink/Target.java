@@ -13,7 +13,6 @@ import com.gomomento.valkey.operator.mover.wire.KeySlot;
 import com.gomomento.valkey.operator.mover.wire.Reply;
 import com.gomomento.valkey.operator.valkey.protocol.RespWriter;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,18 +26,14 @@ import java.util.function.ToIntFunction;
  * <p>An error reply is thrown by a later call, at the latest by {@link #await}: a {@link Failure} if it is about the server's state, a
  * {@link Refusal} if memory has run out, and otherwise a {@link CommandRefused}. Commands behind it have perhaps been applied.
  *
- * <p>It is for one thread at a time. Any thread may call {@link #confirmed} and {@link #close}.
+ * <p>Several threads may use it, as long as no two of them write keys of the same slot. Only one may set a {@link #mark}.
  */
 public final class Target implements AutoCloseable {
 
-    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
-
-    private final List<Pipeline> pipelines = new ArrayList<>();
-    private final List<PrimaryWatch> watches = new ArrayList<>();
+    private final List<ShardWriter> shards = new ArrayList<>();
     private final int[] owners = new int[SlotSet.COUNT];
-    private ToIntFunction<Primary> evictablePercent = _ -> 0;
+    private volatile ToIntFunction<Primary> evictablePercent = _ -> 0;
     private volatile long mark;
-    private long verifiedAt = System.nanoTime();
 
     private Target() {
         Arrays.fill(owners, -1);
@@ -88,15 +83,14 @@ public final class Target implements AutoCloseable {
             throw e;
         }
         SlotSet slots = pipeline.primary().slots().and(wanted);
-        pipelines.add(pipeline);
-        watches.add(new PrimaryWatch(pipeline, slots));
+        shards.add(new ShardWriter(cluster, pipeline, slots));
         pipeline.start();
         for (SlotRange range : slots.ranges()) {
             for (int slot = range.first(); slot <= range.last(); slot++) {
                 if (owners[slot] >= 0) {
                     throw new Failure("two primaries claim slot " + slot);
                 }
-                owners[slot] = pipelines.size() - 1;
+                owners[slot] = shards.size() - 1;
             }
         }
         return slots;
@@ -104,12 +98,12 @@ public final class Target implements AutoCloseable {
 
     /** Returns the primaries, in the order of the task's shards. */
     public List<Primary> primaries() {
-        return pipelines.stream().map(Pipeline::primary).toList();
+        return shards.stream().map(ShardWriter::primary).toList();
     }
 
     /** Returns the primary that owns a slot. */
     public Primary primaryOf(int slot) {
-        return pipelines.get(owner(slot)).primary();
+        return owner(slot).primary();
     }
 
     /** Returns the longest payload that some primary takes and the mover can hold. */
@@ -128,7 +122,7 @@ public final class Target implements AutoCloseable {
 
     /** Returns how many keys the servers have evicted since the login, as of the last {@link #verify}. */
     public long evictedKeys() {
-        return watches.stream().mapToLong(PrimaryWatch::evicted).sum();
+        return shards.stream().mapToLong(ShardWriter::evictedKeys).sum();
     }
 
     /**
@@ -139,60 +133,52 @@ public final class Target implements AutoCloseable {
      * @throws IOException if the pieces of a large value can't be read
      */
     public void restore(Entry.Key key, boolean replace) throws IOException {
-        int owner = owner(KeySlot.of(key.name()));
-        Pipeline pipeline = pipelines.get(owner);
-        pipeline.primary().requireRoomFor(key);
+        ShardWriter shard = owner(KeySlot.of(key.name()));
+        shard.primary().requireRoomFor(key);
         Optional<Pieces.Source> pieces = key.value().pieces();
         if (pieces.isPresent()) {
             restore(key.database(), key.name(), key.expiresAt(), pieces.get(), replace);
-            return;
+        } else {
+            shard.restore(key, replace);
         }
-        pipeline.select(key.database(), true);
-        pipeline.restore(key, replace);
-        watches.get(owner).pace();
     }
 
     /** The same for a value in pieces. */
     public void restore(int database, byte[] name, long expiresAt, Pieces.Source value, boolean replace)
             throws IOException {
-        int owner = owner(KeySlot.of(name));
-        Pipeline pipeline = pipelines.get(owner);
-        PrimaryWatch watch = watches.get(owner);
-        pipeline.select(database, true);
-        LargeKey key = new LargeKey(
-                pipeline,
-                () -> {
-                    watch.pace();
-                    verifyIfDue();
-                },
-                name);
+        ShardWriter shard = owner(KeySlot.of(name));
+        LargeKey key = new LargeKey(shard, this::verifyIfDue, database, name);
         value.writeTo(key);
-        LargeKey.Result result = key.finish(expiresAt, replace);
-        pipeline.countKey(result == LargeKey.Result.TAKEN);
-        if (result == LargeKey.Result.DROPPED) {
-            verify();
-            if (watch.evicted() == 0) {
-                throw new Failure("pod " + pipeline.primary().pod() + " has lost the first pieces of the key "
+        if (key.finish(expiresAt, replace) == LargeKey.Result.DROPPED) {
+            shard.verify(evictablePercent);
+            if (shard.evictedKeys() == 0) {
+                throw new Failure("pod " + shard.primary().pod() + " has lost the first pieces of the key "
                         + Quoting.quote(name));
             }
-            if (expiresAt == 0 && !pipeline.primary().mayEvict(false)) {
+            if (expiresAt == 0 && !shard.primary().mayEvict(false)) {
                 // Only the TTL of its pieces let the server evict it.
-                throw pipeline.primary().tooSmall("ran out of memory");
+                throw shard.primary().tooSmall("ran out of memory");
             }
         }
+    }
+
+    /** Lets servers with volumes sync many keys at once, until {@link #finish}. No client may write to their shards meanwhile. */
+    public void syncInBatches() {
+        shards.forEach(ShardWriter::syncInBatches);
     }
 
     /** Runs a {@code FLUSHALL} or {@code FLUSHDB} everywhere, and waits until the memory is free. A primary that blocked for that long would be failed over. */
     public void flushKeys(String command, int database) {
         sendToAll(database, RespWriter.words(command, "ASYNC"));
-        watches.forEach(watch -> watch.awaitFreeMemory(true));
+        shards.forEach(shard -> shard.awaitFreeMemory(true));
     }
 
     /** Deletes all keys. The servers free the rest of their memory while {@link #restore} sends new ones. */
     public void flushForRestore() {
         sendToAll(0, RespWriter.words("FLUSHALL", "ASYNC"));
         flush();
-        watches.forEach(watch -> watch.awaitFreeMemory(false));
+        shards.forEach(ShardWriter::dropOldFiles);
+        shards.forEach(shard -> shard.awaitFreeMemory(false));
     }
 
     /** Deletes all functions. Valkey 8.1.1 can crash if it loads a library while another thread frees the old ones (valkey#1826). */
@@ -202,22 +188,24 @@ public final class Target implements AutoCloseable {
 
     /** Returns how many keys were found to exist already. It is complete after {@link #await}. */
     public long takenKeys() {
-        return pipelines.stream().mapToLong(Pipeline::takenKeys).sum();
+        return shards.stream().mapToLong(shard -> shard.pipeline().takenKeys()).sum();
     }
 
     /** Sends a command, other than {@code SELECT}, to a slot's primary. Its reply must hold no error, not even inside an array. */
     public void send(int slot, int database, byte[]... words) {
-        send(pipelines.get(owner(slot)), database, words);
+        send(owner(slot), database, words);
     }
 
     /** Sends a command to each primary, as {@link #send} does. */
     public void sendToAll(int database, byte[]... words) {
-        pipelines.forEach(pipeline -> send(pipeline, database, words));
+        shards.forEach(shard -> send(shard, database, words));
     }
 
-    private static void send(Pipeline pipeline, int database, byte[]... words) {
-        pipeline.select(database, false);
-        pipeline.send(new SentCommand.Write(words[0]), words);
+    private static void send(ShardWriter shard, int database, byte[]... words) {
+        shard.inTurn(() -> {
+            shard.pipeline().select(database, false);
+            shard.pipeline().send(new SentCommand.Write(words[0]), words);
+        });
     }
 
     /** Sends a command behind all others of its shard, and returns the reply. An error reply is thrown. */
@@ -231,19 +219,21 @@ public final class Target implements AutoCloseable {
 
     /** Like {@link #call}, but returns an error as a reply. */
     public Reply ask(int slot, int database, byte[]... words) {
-        Pipeline pipeline = pipelines.get(owner(slot));
-        pipeline.select(database, false);
-        return pipeline.ask(words);
+        ShardWriter shard = owner(slot);
+        return shard.inTurn(() -> {
+            shard.pipeline().select(database, false);
+            return shard.pipeline().ask(words);
+        });
     }
 
     /** Sends a command to one of the {@link #primaries}, and returns its reply, which may be an error. */
     public Reply ask(Primary primary, byte[]... words) {
-        return pipelines.get(primaries().indexOf(primary)).ask(words);
+        return shards.get(primaries().indexOf(primary)).ask(words);
     }
 
     /** Sends a command to each primary, and returns their replies, which may be errors, in the order of {@link #primaries}. */
     public List<Reply> askAll(byte[]... words) {
-        return pipelines.stream().map(pipeline -> pipeline.ask(words)).toList();
+        return shards.stream().map(shard -> shard.ask(words)).toList();
     }
 
     /** Gives all commands so far a position, such as the offset in a replication stream. Positions start at 0 and never fall. */
@@ -255,21 +245,21 @@ public final class Target implements AutoCloseable {
     public long confirmed() {
         // The mark is read first: the commands before it are in their pipelines by then.
         long confirmed = mark;
-        for (Pipeline pipeline : pipelines) {
-            confirmed = Math.min(confirmed, pipeline.confirmed());
+        for (ShardWriter shard : shards) {
+            confirmed = Math.min(confirmed, shard.pipeline().confirmed());
         }
         return confirmed;
     }
 
     /** Sends the commands that still wait for their batch to fill. */
     public void flush() {
-        pipelines.forEach(Pipeline::flush);
+        shards.forEach(shard -> shard.inTurn(shard.pipeline()::flush));
     }
 
     /** Returns when all commands have been applied. */
     public void await() {
         flush();
-        pipelines.forEach(Pipeline::await);
+        shards.forEach(shard -> shard.inTurn(shard.pipeline()::await));
     }
 
     /**
@@ -277,34 +267,32 @@ public final class Target implements AutoCloseable {
      * connections open, so it should be called every few seconds.
      */
     public void verify() {
-        await();
-        watches.forEach(watch -> watch.verify(evictablePercent));
-        verifiedAt = System.nanoTime();
+        flush();
+        shards.forEach(shard -> shard.verify(evictablePercent));
     }
 
     /** Verifies once a second. So a task that can't succeed ends early, and no server's {@code timeout} closes an idle connection. */
     public void verifyIfDue() {
-        if (System.nanoTime() - verifiedAt >= BETWEEN_CHECKS.toNanos()) {
-            verify();
-        }
+        long now = System.nanoTime();
+        shards.forEach(shard -> shard.verifyIfDue(evictablePercent, now));
     }
 
     /** Returns when the replicas have all that was sent here, and {@link #verify} has passed after that. The wait is bounded. */
     public void finish() {
         verify();
-        watches.forEach(PrimaryWatch::awaitReplicas);
+        shards.forEach(ShardWriter::finish);
         verify();
     }
 
-    private int owner(int slot) {
+    private ShardWriter owner(int slot) {
         if (owners[slot] < 0) {
             throw new IllegalArgumentException("slot " + slot + " is not among those that are written to");
         }
-        return owners[slot];
+        return shards.get(owners[slot]);
     }
 
     @Override
     public void close() {
-        pipelines.forEach(Pipeline::close);
+        shards.forEach(ShardWriter::close);
     }
 }

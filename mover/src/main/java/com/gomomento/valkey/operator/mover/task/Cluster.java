@@ -23,15 +23,17 @@ public record Cluster(
      *
      * @param id the cluster's node id, or in Standalone mode the server's {@code run_id}
      * @param memoryLimitBytes the limit of its container, or 0 if it has none
+     * @param hasVolume true if its append-only file is on a volume, so that the operator decides when it syncs
      */
-    public record Node(String pod, String ip, int port, String id, long memoryLimitBytes) {
+    public record Node(String pod, String ip, int port, String id, long memoryLimitBytes, boolean hasVolume) {
         static Node of(Fields node) {
             return new Node(
                     node.text("pod"),
                     node.text("ip"),
                     node.smallNumber("port"),
                     node.text("id"),
-                    node.optionalNumber("memoryLimitBytes").orElse(0L));
+                    node.optionalNumber("memoryLimitBytes").orElse(0L),
+                    node.optionalFlag("hasVolume").orElse(false));
         }
     }
 

@@ -31,7 +31,7 @@ class PrimaryTest {
     }
 
     private static Primary primary(String version) {
-        Cluster.Node node = new Cluster.Node("pod", "10.0.0.1", 6379, "id", 0);
+        Cluster.Node node = new Cluster.Node("pod", "10.0.0.1", 6379, "id", 0, false);
         return new Primary(
                 ClusterMode.CLUSTER,
                 new Cluster.Shard(0, node, List.of(), node),

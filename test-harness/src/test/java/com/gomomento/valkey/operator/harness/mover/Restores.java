@@ -54,7 +54,7 @@ final class Restores {
     /** Makes a task a refill of these slots, with the rights that the operator gives it. */
     static ObjectNode refill(MoverCluster target, ObjectNode task, String slots) {
         String user = "ACL SETUSER refill reset on >" + MoverCluster.PASSWORD + " " + MoverUser.REFILL_RIGHTS;
-        target.primaries().forEach(server -> MoverCluster.ok(server, user.split(" ", -1)));
+        target.all().forEach(server -> MoverCluster.ok(server, user.split(" ", -1)));
         task.withObjectProperty("cluster").put("username", "refill");
         return task.put("slots", slots);
     }

@@ -76,6 +76,7 @@ record MoverShards(List<Shard> shards) {
                 member.name(),
                 member.asPeer().ip(),
                 member.id(),
-                FullSyncMemory.limit(member).orElse(0));
+                FullSyncMemory.limit(member).orElse(0),
+                member.hasVolume());
     }
 }

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.LiveMember;
@@ -23,7 +25,8 @@ import java.util.TreeMap;
  * Gap: a server syncs or rewrites its append-only file at other times than it should.
  *
  * <p>Action: set its directives. While slots move or a mover fills its shard, it syncs each write: otherwise a power cut could lose a key
- * that the source has deleted and the target has not synced. A rewrite that lacks memory is put off until ResizeRule has raised the limit.
+ * that the source has deleted and the target has not synced. The mover of a restore may sync in batches instead, for as long as it
+ * runs. A rewrite is put off during a restore, and until ResizeRule has raised a limit of memory that is too low for it.
  *
  * <p>Evidence: what the server reports. It begins to sync each write only if its volume has room.
  *
@@ -43,9 +46,11 @@ public final class AppendOnlyFileRule implements Rule.Repair {
             }
             SortedMap<String, String> told = member.report().directives();
             SortedMap<String, String> wanted = new TreeMap<>();
-            wanted.put(
-                    VolumeDirectives.FSYNC,
-                    fsync(member, moves, situation, draft).directive());
+            if (!isSyncedByMover(member, situation)) {
+                wanted.put(
+                        VolumeDirectives.FSYNC,
+                        fsync(member, moves, situation, draft).directive());
+            }
             wanted.put(VolumeDirectives.REWRITE_FROM, Long.toString(rewriteFrom(member, told, situation)));
             wanted.entrySet()
                     .removeIf(entry -> entry.getValue().equals(told.getOrDefault(entry.getKey(), entry.getValue())));
@@ -58,6 +63,16 @@ public final class AppendOnlyFileRule implements Rule.Repair {
                 draft.act(new ValkeyAction.SetDirectives(member.name(), member.id(), wanted));
             }
         }
+    }
+
+    private static boolean isSyncedByMover(LiveMember member, Situation situation) {
+        return restore(member, situation).filter(Fill::needsMover).isPresent()
+                && VolumeDirectives.FSYNC_BY_MOVER.equals(
+                        member.report().directives().get(VolumeDirectives.FSYNC));
+    }
+
+    private static Optional<Fill> restore(Member member, Situation situation) {
+        return Filling.of(situation).filter(fill -> fill.user() == MoverUser.RESTORE && fill.closes(member.shard()));
     }
 
     /** With {@code appendfsync always}, a failed write ends the server instead of only stopping writes. So that setting needs free disk space. */
@@ -95,10 +110,11 @@ public final class AppendOnlyFileRule implements Rule.Repair {
         long needed = FullSyncMemory.neededForRewrite(member, situation);
         // If no rewrite is due, the usual threshold comes back only when there is memory to spare. Otherwise the
         // threshold would follow every change of the load.
-        boolean putOff = FullSyncMemory.lacks(
-                closed && !Rewrites.isDue(member) ? FullSyncMemory.generous(needed, member) : needed,
-                member,
-                situation);
+        boolean putOff = restore(member, situation).isPresent()
+                || FullSyncMemory.lacks(
+                        closed && !Rewrites.isDue(member) ? FullSyncMemory.generous(needed, member) : needed,
+                        member,
+                        situation);
         Optional<Volume> volume = situation.volumes().of(member);
         long half = volume.map(Volume::capacityBytes).orElse(0L) / 2;
         return putOff ? Math.max(usual, half) : usual;

@@ -5,6 +5,8 @@ import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.volume.Storage;
+import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import com.gomomento.valkey.operator.sim.store.ImportSource;
 import com.gomomento.valkey.operator.sim.store.Sources;
 import com.gomomento.valkey.operator.sim.valkey.Reply;
@@ -39,6 +41,7 @@ final class FillJob implements Job {
     private final Map<Long, Long> sent = new TreeMap<>();
     private Optional<Instant> waitsSince = Optional.empty();
     private Optional<Instant> readySince = Optional.empty();
+    private final List<Connection> withVolumes = new ArrayList<>();
     private boolean hasDeleted;
     private Optional<String> backup = Optional.empty();
 
@@ -58,7 +61,15 @@ final class FillJob implements Job {
             case LIST -> List.of(this::list);
             case CHECK -> List.of(() -> read(restore), this::open);
             case COPY ->
-                List.of(() -> read(restore), this::awaitUser, this::open, this::flush, this::copy, this::finish);
+                List.of(
+                        () -> read(restore),
+                        this::awaitUser,
+                        this::open,
+                        this::syncInBatches,
+                        this::flush,
+                        this::copy,
+                        this::finish,
+                        this::syncEachWrite);
         };
     }
 
@@ -104,9 +115,7 @@ final class FillJob implements Job {
         }
         mover.say(MoverReport.Stage.COPYING, "");
         readySince = readySince.or(() -> Optional.of(mover.now()));
-        boolean refused = mover.shards().stream()
-                .flatMap(shard -> Stream.concat(Stream.of(shard.primary()), shard.replicas().stream()))
-                .anyMatch(mover::isRefusedBy);
+        boolean refused = servers().anyMatch(mover::isRefusedBy);
         if (refused && readySince.orElseThrow().plus(FOR_USER).isBefore(mover.now())) {
             throw new Failure("the servers have not let the mover in");
         }
@@ -144,6 +153,34 @@ final class FillJob implements Job {
             }
         }
         return true;
+    }
+
+    /** The model never syncs before the end, so a power cut takes more keys than it can from a real mover. */
+    private boolean syncInBatches() {
+        if (withVolumes.isEmpty()) {
+            servers().filter(MoverTask.Node::hasVolume).map(mover::logIn).forEach(withVolumes::add);
+        }
+        return setFsync(VolumeDirectives.FSYNC_BY_MOVER);
+    }
+
+    private boolean syncEachWrite() {
+        return setFsync(Storage.Fsync.ALWAYS.directive()) && verify();
+    }
+
+    private boolean setFsync(String value) {
+        if (!withVolumes.stream().allMatch(Connection::answers)) {
+            return false;
+        }
+        for (Connection connection : withVolumes) {
+            connection.server().configSet(new TreeMap<>(Map.of(VolumeDirectives.FSYNC, value)));
+            connection.server().persistence().ifPresent(files -> files.disk().sync());
+        }
+        return true;
+    }
+
+    private Stream<MoverTask.Node> servers() {
+        return mover.shards().stream()
+                .flatMap(shard -> Stream.concat(Stream.of(shard.primary()), shard.replicas().stream()));
     }
 
     private boolean flush() {

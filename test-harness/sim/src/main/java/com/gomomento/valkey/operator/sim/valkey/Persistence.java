@@ -105,7 +105,11 @@ public final class Persistence {
     }
 
     private boolean syncsAlways() {
-        return Storage.Fsync.ALWAYS.directive().equals(server.directives().get(VolumeDirectives.FSYNC));
+        return isSetTo(Storage.Fsync.ALWAYS.directive());
+    }
+
+    private boolean isSetTo(String fsync) {
+        return fsync.equals(server.directives().get(VolumeDirectives.FSYNC));
     }
 
     private long term() {
@@ -117,7 +121,7 @@ public final class Persistence {
             rewrittenAt = Peer.NEVER;
             disk.replace(server.keys(), server.data().size() * network.bytesPerKey(), term(), server.release());
         }
-        if (network.now() >= syncAt || syncsAlways()) {
+        if ((network.now() >= syncAt && !isSetTo(VolumeDirectives.FSYNC_BY_MOVER)) || syncsAlways()) {
             syncAt = network.now() + SYNC_EVERY_MILLIS;
             disk.sync();
         }

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
 import com.gomomento.valkey.operator.mover.backup.BackupTask;
 import com.gomomento.valkey.operator.mover.backup.DeletionTask;
 import com.gomomento.valkey.operator.mover.imports.ImportTask;
+import com.gomomento.valkey.operator.mover.journal.JournalTask;
 import com.gomomento.valkey.operator.mover.manifest.StoredBackups;
 import com.gomomento.valkey.operator.mover.restore.RestoreTask;
 import com.gomomento.valkey.operator.mover.task.Failure;
@@ -63,6 +64,7 @@ public final class Main {
             case CHECK -> new RestoreTask(task, progress).check();
             case LIST -> StoredBackups.print(task.store(), OUT::println);
             case IMPORT -> new ImportTask(task, progress).run();
+            case JOURNAL -> JournalTask.run(task, progress);
         }
         end(Stage.COMPLETED, Optional.empty());
     }

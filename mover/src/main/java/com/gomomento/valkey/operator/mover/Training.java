@@ -122,7 +122,18 @@ public final class Training {
         Instant now = Instant.now();
         List<Manifest.Database> databases = List.of(new Manifest.Database(0, KEYS));
         Manifest.Shard shard = new Manifest.Shard(
-                0, SlotSet.ALL, "shard.rdb", 1, "0".repeat(64), now, "9.1.0", 11, databases, List.of(), 1);
+                0,
+                SlotSet.ALL,
+                "shard.rdb",
+                1,
+                "0".repeat(64),
+                now,
+                "9.1.0",
+                11,
+                databases,
+                List.of(),
+                1,
+                Optional.empty());
         return new Manifest(FOLDER, FOLDER, FOLDER, ClusterMode.CLUSTER, now, List.of(shard), Optional.empty());
     }
 

@@ -27,7 +27,9 @@ public record MoverTask(String token, Job job, Optional<Servers> servers, Option
         CHECK,
         /** Lists the backups in the store. */
         LIST,
-        IMPORT
+        IMPORT,
+        /** Stores every write of the cluster. */
+        JOURNAL
     }
 
     /** The kind of work. */

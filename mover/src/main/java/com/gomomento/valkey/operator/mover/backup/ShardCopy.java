@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.wire.Info;
+import com.gomomento.valkey.operator.mover.wire.Position;
 import com.gomomento.valkey.operator.mover.wire.Snapshot;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -16,12 +17,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Copies one shard's snapshot into the store. The snapshot has every write that the primary had at {@code takenAt}, and the primary
  * owns the same slots before and after the fork.
  */
-record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Cancellation cancellation, Progress progress) {
+public final class ShardCopy {
     private static final Duration TIME_TO_CATCH_UP = Duration.ofSeconds(30);
     private static final List<String> NOT_DATA = List.of(
             "used_memory_startup",
@@ -30,6 +32,35 @@ record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Cancellati
             "mem_replication_backlog",
             "mem_aof_buffer",
             "mem_cluster_links");
+
+    private final Cluster cluster;
+    private final Cluster.Shard shard;
+    private final SlotSet slots;
+    private final Cancellation cancellation;
+    private final Progress progress;
+
+    ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Cancellation cancellation, Progress progress) {
+        this.cluster = cluster;
+        this.shard = shard;
+        this.slots = slots;
+        this.cancellation = cancellation;
+        this.progress = progress;
+    }
+
+    /** Copies whatever a server has, also while slots move. The result names no slots, because only a journal's marks can tell which are whole. */
+    public static Manifest.Shard ofAnySlots(
+            Cluster cluster, Cluster.Node server, Store store, String folder, String file) {
+        Cancellation cancellation = new Cancellation();
+        Cluster.Shard alone = new Cluster.Shard(0, server, List.of(), server);
+        try {
+            return new ShardCopy(cluster, alone, SlotSet.EMPTY, cancellation, new Progress(_ -> {}))
+                    .into(store, folder + "/" + file, file);
+        } catch (Failure e) {
+            throw cancellation.release().orElse(e);
+        } finally {
+            cancellation.release();
+        }
+    }
 
     Manifest.Shard into(Store store, String path, String file) {
         try (PodConnection primary = PodConnection.open(cluster, shard.primary());
@@ -62,7 +93,8 @@ record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Cancellati
                         check.version(),
                         databases,
                         modules,
-                        memory);
+                        memory,
+                        Optional.of(new Position(snapshot.replicationId(), snapshot.offset())));
             } catch (IOException e) {
                 throw stream.lost(e);
             }
@@ -92,7 +124,7 @@ record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Cancellati
     }
 
     private void checkSlots(PodConnection primary) {
-        if (!primary.slots().equals(slots)) {
+        if (!slots.isEmpty() && !primary.slots().equals(slots)) {
             throw new Failure("the slots of pod " + shard.primary().pod()
                     + " changed during the backup; a backup needs slots that stay where they are");
         }

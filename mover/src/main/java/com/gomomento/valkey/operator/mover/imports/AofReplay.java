@@ -146,7 +146,7 @@ public final class AofReplay {
                 case Entry.Function library -> Replayer.load(target, library.code());
                 case Entry.ModuleData data ->
                     notes.add("what the module " + data.module() + " kept outside of keys was left out");
-                case Entry.ImportingSlots _ -> throw new OneServer().slotsMove();
+                case Entry.ImportingSlots _ -> new OneServer().meetResharding();
                 case Entry.Aux _ -> {}
             }
         });
@@ -198,8 +198,8 @@ public final class AofReplay {
         }
 
         @Override
-        public RuntimeException slotsMove() {
-            return new Refusal(
+        public void meetResharding() {
+            throw new Refusal(
                     "the append-only files hold a resharding; restore the RDB files of all primaries instead");
         }
 

@@ -12,8 +12,8 @@ interface Origin {
     /** True if no other origin has the other slots. */
     boolean isAlone();
 
-    /** Returns the exception for a command that shows a resharding. */
-    RuntimeException slotsMove();
+    /** Is called for a command that shows a resharding, such as one with a key of another slot. The command is left out, unless this throws. */
+    void meetResharding();
 
     /** Returns the name that a command had before {@code rename-command}; empty if that can't be found out. */
     Optional<String> trueName(String name);

@@ -82,13 +82,18 @@ final class Replayer {
 
     private void write(Command command) throws IOException {
         switch (command.name()) {
-            case "FLUSHALL" -> flushAll();
-            case "FLUSHDB" -> flush(database);
+            case "FLUSHALL" -> flushAll(origin.slots());
+            case "FLUSHDB" -> flush(database, origin.slots());
             case "SWAPDB" -> target.sendToAll(0, command.words());
             case "FUNCTION" -> function(command);
             case "RESTORE", "RESTORE-ASKING" -> restore(command);
             case "XACKDEL" -> acknowledgeAndDelete(command);
-            case "CLUSTER", "TRIMSLOTS" -> throw origin.slotsMove();
+            case "CLUSTER", "TRIMSLOTS" -> {
+                origin.meetResharding();
+                if (command.keyword(1).equals("FLUSHSLOT")) {
+                    flushAll(origin.slots().and(SlotSet.of(Math.toIntExact(command.number(2)))));
+                }
+            }
             case "EVAL", "EVALSHA" ->
                 throw new Refusal(
                         "the source replicates scripts and not their effects; set lua-replicate-commands yes there");
@@ -105,10 +110,10 @@ final class Replayer {
         int slot = KeySlot.of(command.word(keys[0]));
         if (!origin.slots().contains(slot)) {
             // A key that a node holds without its slot can still expire.
-            if (command.name().equals("DEL") || command.name().equals("UNLINK")) {
-                return;
+            if (!command.name().equals("DEL") && !command.name().equals("UNLINK")) {
+                origin.meetResharding();
             }
-            throw origin.slotsMove();
+            return;
         }
         noteInBlock(slot);
         boolean crosses = false;
@@ -133,10 +138,12 @@ final class Replayer {
         blockSlot = slot;
     }
 
+    /** Returns {@link #NO_SLOT} if the command is left out. */
     private int slotOfOnlyKey(Command command) {
         int slot = KeySlot.of(command.word(1));
         if (!origin.slots().contains(slot)) {
-            throw origin.slotsMove();
+            origin.meetResharding();
+            return NO_SLOT;
         }
         noteInBlock(slot);
         return slot;
@@ -145,6 +152,9 @@ final class Replayer {
     /** Redis deletes only the entries that were pending in the group, but replicates all ids. */
     private void acknowledgeAndDelete(Command command) throws IOException {
         int slot = slotOfOnlyKey(command);
+        if (slot == NO_SLOT) {
+            return;
+        }
         for (byte[] id : CommandRewriter.asXdel(command, 3).from(2)) {
             Reply acknowledged = target.call(slot, database, words("XACK", command.word(1), command.word(2), id));
             if (acknowledged.number() == 1) {
@@ -155,7 +165,9 @@ final class Replayer {
 
     /** Converts the payload before it is sent, because the target may not accept the source's format. */
     private void restore(Command command) throws IOException {
-        slotOfOnlyKey(command);
+        if (slotOfOnlyKey(command) == NO_SLOT) {
+            return;
+        }
         long ttl = command.number(2);
         boolean absolute = IntStream.range(4, command.size())
                 .anyMatch(i -> command.keyword(i).equals("ABSTTL"));
@@ -191,37 +203,37 @@ final class Replayer {
         target.sendToAll(0, words("FUNCTION", "LOAD", "REPLACE", code));
     }
 
-    private void flushAll() throws IOException {
-        if (origin.isAlone()) {
+    private void flushAll(SlotSet slots) throws IOException {
+        if (origin.isAlone() && slots.equals(origin.slots())) {
             target.flushKeys("FLUSHALL", 0);
             return;
         }
         Set<Integer> databases = new TreeSet<>();
-        for (int slot : oneSlotOfEachPrimary(origin.slots())) {
+        for (int slot : oneSlotOfEachPrimary(slots)) {
             Reply keyspace = target.call(slot, 0, words("INFO", "keyspace"));
             databases.addAll(Info.parse(keyspace.text()).keysByDatabase().keySet());
         }
         for (int each : databases) {
-            flush(each);
+            flush(each, slots);
         }
     }
 
-    private void flush(int flushed) throws IOException {
+    private void flush(int flushed, SlotSet slots) throws IOException {
         if (flushed >= target.primaries().getFirst().databases()) {
             return;
         }
-        if (origin.isAlone()) {
+        if (origin.isAlone() && slots.equals(origin.slots())) {
             target.flushKeys("FLUSHDB", flushed);
             return;
         }
-        for (int slot : oneSlotOfEachPrimary(origin.slots())) {
+        for (int slot : oneSlotOfEachPrimary(slots)) {
             String cursor = "0";
             do {
                 List<Reply> step = target.call(slot, flushed, words("SCAN", cursor, "COUNT", SCAN_STEP))
                         .items();
                 for (Reply key : step.get(1).items()) {
                     int own = KeySlot.of(key.bytes());
-                    if (origin.slots().contains(own)) {
+                    if (slots.contains(own)) {
                         target.send(own, flushed, words("UNLINK", key.bytes()));
                     }
                 }

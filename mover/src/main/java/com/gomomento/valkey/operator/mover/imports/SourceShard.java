@@ -147,7 +147,11 @@ final class SourceShard implements Origin, AutoCloseable {
     }
 
     @Override
-    public Failure slotsMove() {
+    public void meetResharding() {
+        throw slotsMove();
+    }
+
+    Failure slotsMove() {
         return new Failure("slots of the source " + this + " are moving, which would lose keys;"
                 + " finish the resharding, and start none until the cut-over");
     }

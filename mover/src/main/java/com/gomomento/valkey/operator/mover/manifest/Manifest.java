@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.store.Store;
 import com.gomomento.valkey.operator.mover.task.Fields;
 import com.gomomento.valkey.operator.mover.task.Refusal;
+import com.gomomento.valkey.operator.mover.wire.Position;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -48,6 +49,7 @@ public record Manifest(
      * @param databases as the server counted just after the snapshot began, so under writes they differ a little from the file
      * @param modules the names of the modules that the server had loaded, whether or not a key needs them
      * @param memoryBytes what the keys, the values and their tables took in the server, without its buffers
+     * @param position the file has the writes up to there, so a journal can go on from it; empty if an earlier release has written the backup
      */
     public record Shard(
             int index,
@@ -60,7 +62,53 @@ public record Manifest(
             int rdbVersion,
             List<Database> databases,
             List<String> modules,
-            long memoryBytes) {
+            long memoryBytes,
+            Optional<Position> position) {
+
+        /** Reads what {@link #writeTo} has written. */
+        public static Shard of(Fields shard) {
+            String file = shard.text("file");
+            if (file.contains("/")) {
+                throw shard.wrong("file");
+            }
+            if (!shard.text("sha256").matches("[0-9a-f]{64}")) {
+                throw shard.wrong("sha256");
+            }
+            return new Shard(
+                    shard.smallNumber("index"),
+                    shard.slots("slots"),
+                    file,
+                    shard.number("bytes"),
+                    shard.text("sha256"),
+                    shard.time("takenAt"),
+                    shard.text("serverVersion"),
+                    shard.smallNumber("rdbVersion"),
+                    shard.objects("databases").stream()
+                            .map(database -> new Database(database.smallNumber("index"), database.number("keys")))
+                            .toList(),
+                    shard.texts("modules"),
+                    shard.number("memoryBytes"),
+                    shard.has("replicationId") ? Optional.of(Position.of(shard)) : Optional.empty());
+        }
+
+        /** Adds its fields to an object of a stored format. */
+        public void writeTo(ObjectNode entry) {
+            entry.put("index", index)
+                    .put("slots", text(slots))
+                    .put("file", file)
+                    .put("bytes", bytes)
+                    .put("sha256", sha256)
+                    .put("takenAt", takenAt.toString())
+                    .put("serverVersion", serverVersion)
+                    .put("rdbVersion", rdbVersion)
+                    .put("keys", keys())
+                    .put("memoryBytes", memoryBytes);
+            position.ifPresent(known -> known.writeTo(entry));
+            ArrayNode counts = entry.putArray("databases");
+            databases.forEach(database ->
+                    counts.addObject().put("index", database.index()).put("keys", database.keys()));
+            modules.forEach(entry.putArray("modules")::add);
+        }
         /** Returns the number of keys in all databases, which is as exact as {@link #databases}. */
         public long keys() {
             return databases.stream().mapToLong(Database::keys).sum();
@@ -114,7 +162,7 @@ public record Manifest(
                 fields.text("cluster"),
                 fields.choice("mode", ClusterMode.class),
                 fields.time("takenAt"),
-                fields.objects("shards").stream().map(Manifest::shard).toList(),
+                fields.objects("shards").stream().map(Shard::of).toList(),
                 fields.provenance());
         if (!coverEachSlotOnce(manifest.shards.stream().map(Shard::slots).toList())) {
             throw new Refusal(location + " is damaged: its shards don't cover each slot exactly once");
@@ -126,30 +174,6 @@ public record Manifest(
     public static boolean coverEachSlotOnce(List<SlotSet> slots) {
         return slots.stream().mapToInt(SlotSet::size).sum() == SlotSet.COUNT
                 && SlotSet.union(slots).equals(SlotSet.ALL);
-    }
-
-    private static Shard shard(Fields shard) {
-        String file = shard.text("file");
-        if (file.contains("/")) {
-            throw shard.wrong("file");
-        }
-        if (!shard.text("sha256").matches("[0-9a-f]{64}")) {
-            throw shard.wrong("sha256");
-        }
-        return new Shard(
-                shard.smallNumber("index"),
-                shard.slots("slots"),
-                file,
-                shard.number("bytes"),
-                shard.text("sha256"),
-                shard.time("takenAt"),
-                shard.text("serverVersion"),
-                shard.smallNumber("rdbVersion"),
-                shard.objects("databases").stream()
-                        .map(database -> new Database(database.smallNumber("index"), database.number("keys")))
-                        .toList(),
-                shard.texts("modules"),
-                shard.number("memoryBytes"));
     }
 
     /** Returns the number of keys in all shards. */
@@ -174,29 +198,12 @@ public record Manifest(
                 .put("takenAt", takenAt.toString());
         provenance.ifPresent(known -> root.set("provenance", Fields.JSON.valueToTree(known.fields())));
         ArrayNode list = root.putArray("shards");
-        for (Shard shard : shards) {
-            ObjectNode entry = list.addObject()
-                    .put("index", shard.index())
-                    .put("slots", text(shard.slots()))
-                    .put("file", shard.file())
-                    .put("bytes", shard.bytes())
-                    .put("sha256", shard.sha256())
-                    .put("takenAt", shard.takenAt().toString())
-                    .put("serverVersion", shard.serverVersion())
-                    .put("rdbVersion", shard.rdbVersion())
-                    .put("keys", shard.keys())
-                    .put("memoryBytes", shard.memoryBytes());
-            ArrayNode databases = entry.putArray("databases");
-            shard.databases()
-                    .forEach(database ->
-                            databases.addObject().put("index", database.index()).put("keys", database.keys()));
-            shard.modules().forEach(entry.putArray("modules")::add);
-        }
+        shards.forEach(shard -> shard.writeTo(list.addObject()));
         return (root.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** Formats slots for the stored format. {@code SlotSet.toString} is for people and may change. */
-    private static String text(SlotSet slots) {
+    public static String text(SlotSet slots) {
         return slots.ranges().stream()
                 .map(range -> range.first() == range.last()
                         ? Integer.toString(range.first())

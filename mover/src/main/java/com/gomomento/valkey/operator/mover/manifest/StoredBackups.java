@@ -100,9 +100,10 @@ public record StoredBackups(String location, List<Named> readable, SortedMap<Str
         }
     }
 
-    private static StoredBackups read(Store store) {
+    /** Reads all manifests of a store. */
+    public static StoredBackups read(Store store) {
         SortedMap<String, String> unreadable = Collections.synchronizedSortedMap(new TreeMap<>());
-        List<Named> readable = store.folders().stream()
+        List<Named> readable = store.folders("").stream()
                 .filter(NAME.asMatchPredicate())
                 .gather(Gatherers.mapConcurrent(READ_AT_ONCE, name -> {
                     try {

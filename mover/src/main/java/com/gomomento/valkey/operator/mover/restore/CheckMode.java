@@ -50,13 +50,13 @@ sealed interface CheckMode {
      * Clients use the servers, so nothing may be tried on them. The restore will delete their data, so the check also refuses a backup that
      * only probably does not fit.
      */
-    record BesideClients(Manifest manifest) implements CheckMode {
+    record BesideClients(List<Manifest.Shard> snapshots) implements CheckMode {
         /** Valkey 9.1 lists its engine for scripts as a module. It has no types. */
         private static final String BUILT_IN_MODULE = "lua";
 
         @Override
         public void requireModule(Entry.Key key, Primary primary, Target target) {
-            List<String> lacking = manifest.shards().stream()
+            List<String> lacking = snapshots.stream()
                     .flatMap(shard -> shard.modules().stream())
                     .distinct()
                     .filter(module -> !module.equals(BUILT_IN_MODULE)

@@ -71,6 +71,9 @@ final class CheckPass {
         try (Target target = Target.open(cluster, slots)) {
             // Evictions of what an earlier attempt has left behind say nothing about this one.
             target.allowEvictions(_ -> 100);
+            if (files.getFirst().isBase()) {
+                target.primaries().forEach(Primary::requireImportMode);
+            }
             Extras extras = new Extras(files);
             readers.forEach(
                     files,

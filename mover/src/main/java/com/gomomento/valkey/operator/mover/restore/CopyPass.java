@@ -35,6 +35,25 @@ final class CopyPass {
      */
     record Skipped(long expired, long taken, long evicted) {}
 
+    /** What a restore to a time does beside copying the files. */
+    interface Sequel {
+        /** Nothing follows the files. */
+        Sequel NONE = new Sequel() {};
+
+        /** Is called when the servers are empty. */
+        default void begin() {}
+
+        /** Gets each entry that is no key. */
+        default void other(Entry entry, RestoreFile file) {}
+
+        /** Is called after each few hundred kilobytes. */
+        default void step() {}
+
+        /** Is called when all keys of the files are sent. */
+        default void run() {}
+    }
+
+    private final Sequel sequel;
     private final Target target;
     private final boolean refill;
     private final Store store;
@@ -46,8 +65,9 @@ final class CopyPass {
     private final LongAdder expired = new LongAdder();
     private final LongAdder lasting = new LongAdder();
 
-    CopyPass(List<RestoreFile> files, Target target, boolean refill, Store store, Progress progress) {
+    CopyPass(List<RestoreFile> files, Sequel sequel, Target target, boolean refill, Store store, Progress progress) {
         this.files = files;
+        this.sequel = sequel;
         this.target = target;
         this.refill = refill;
         this.store = store;
@@ -69,10 +89,13 @@ final class CopyPass {
                     .filter(room -> room.loanBytes() > 0)
                     .toList();
             tight.forEach(room -> setMaxmemory(room.primary(), room.loanBytes()));
+            sequel.begin();
             readers.forEach(
                     files, target.primaries(), file -> copy(file, checksums.map(known -> known.get(file.path()))));
+            sequel.run();
             target.finish();
-            if (!refill) {
+            // A replay has ended the connections of earlier movers, and its own writes delete keys.
+            if (!refill && !files.getFirst().isBase()) {
                 count();
             }
             // After a failure, the operator does this.
@@ -138,6 +161,7 @@ final class CopyPass {
 
     private final class FileCopy implements FileScan.Visitor {
         private final boolean replace;
+        private final boolean isBase;
         private long now = System.currentTimeMillis();
         private long unreported;
 
@@ -145,17 +169,19 @@ final class CopyPass {
             // Among plain files, the first that has a key wins. A backup has each key once, and overwrites what a
             // stray mover wrote.
             this.replace = !refill && file.sha256().isPresent();
+            this.isBase = file.isBase();
         }
 
         @Override
         public void other(Entry entry, RestoreFile file) {
             extras.add(entry, file, CopyPass.this::load);
+            sequel.other(entry, file);
         }
 
         @Override
         public void key(int slot, Entry.Key key) throws IOException {
             // The server's clock decides about the keys that have only just expired.
-            if (!RestoreTask.longExpired(key)) {
+            if (isBase || !RestoreTask.longExpired(key)) {
                 target.restore(key, replace);
             }
             if (key.expiresAt() != 0 && key.expiresAt() <= now) {
@@ -174,6 +200,7 @@ final class CopyPass {
             unreported = 0;
             now = System.currentTimeMillis();
             target.verifyIfDue();
+            sequel.step();
         }
     }
 

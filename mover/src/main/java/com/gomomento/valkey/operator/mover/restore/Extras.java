@@ -42,7 +42,8 @@ final class Extras {
         switch (entry) {
             case Entry.Function library -> add(new Known(library, files.indexOf(file)), load);
             case Entry.ModuleData(String module) -> note(moduleData, module);
-            case Entry.ImportingSlots(SlotSet some) -> importing = importing.plus(some.and(file.slots()));
+            case Entry.ImportingSlots(SlotSet some) ->
+                importing = file.isBase() ? importing : importing.plus(some.and(file.slots()));
             case Entry.Aux(String name, String value) -> {
                 if (name.equals("aof-base") && value.equals("1")) {
                     note(bases, file.location());

@@ -55,7 +55,7 @@ final class FileScan {
                     visitor.key(slot, key);
                 }
             } else {
-                if (entry instanceof Entry.ImportingSlots(SlotSet importing)) {
+                if (entry instanceof Entry.ImportingSlots(SlotSet importing) && !file.isBase()) {
                     // They still belonged to another server, whose file has all their keys.
                     slots = slots.minus(importing);
                 }

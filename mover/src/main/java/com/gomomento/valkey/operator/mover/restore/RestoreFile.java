@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.mover.restore;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.mover.journal.Recovery;
 import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.manifest.StoredBackups;
 import com.gomomento.valkey.operator.mover.store.Store;
@@ -24,6 +25,7 @@ import java.util.Optional;
  * @param sha256 what the manifest states; a plain file has none
  * @param takenAt what the manifest states; a plain file has none
  * @param memoryBytes what the whole file's data took in the server; a plain file has none
+ * @param isBase true if a journal's writes follow. They may need keys that have expired since, and those of slots that were being imported.
  */
 record RestoreFile(
         String path,
@@ -32,32 +34,45 @@ record RestoreFile(
         SlotSet slots,
         Optional<String> sha256,
         Optional<Instant> takenAt,
-        Optional<Long> memoryBytes) {
+        Optional<Long> memoryBytes,
+        boolean isBase) {
 
     static RestoreFile plain(String path, Store store, SlotSet wanted) {
         long bytes = size(store, path, "correct spec.bootstrap.restore.files");
         return new RestoreFile(
-                path, store.location(path), bytes, wanted, Optional.empty(), Optional.empty(), Optional.empty());
+                path, store.location(path), bytes, wanted, Optional.empty(), Optional.empty(), Optional.empty(), false);
     }
 
     /** Returns the backup's files that have keys of these slots, after making sure that they are there. */
     static List<RestoreFile> ofBackup(StoredBackups.Named backup, Store store, SlotSet wanted) {
         return backup.manifest().shards().stream()
                 .filter(shard -> shard.slots().intersects(wanted))
-                .map(shard -> ofShard(backup.name() + "/" + shard.file(), shard, store, wanted))
+                .map(shard -> ofShard(
+                        backup.name() + "/" + shard.file(),
+                        shard,
+                        store,
+                        shard.slots().and(wanted),
+                        false))
                 .toList();
     }
 
-    private static RestoreFile ofShard(String path, Manifest.Shard shard, Store store, SlotSet wanted) {
+    /** Returns the snapshot from which a journal's writes of these slots are replayed, after making sure that it is there. */
+    static RestoreFile base(Recovery.Base base, SlotSet slots, Store store) {
+        return ofShard(base.folder() + "/" + base.snapshot().file(), base.snapshot(), store, slots, true);
+    }
+
+    private static RestoreFile ofShard(String path, Manifest.Shard shard, Store store, SlotSet slots, boolean isBase) {
         long bytes = size(store, path, "restore another backup");
         RestoreFile file = new RestoreFile(
                 path,
                 store.location(path),
                 bytes,
-                shard.slots().and(wanted),
+                slots,
                 Optional.of(shard.sha256()),
                 Optional.of(shard.takenAt()),
-                Optional.of(shard.memoryBytes()));
+                // A few slots may be replayed from a snapshot of many.
+                Optional.of(isBase && shard.slots().size() != slots.size() ? 0 : shard.memoryBytes()),
+                isBase);
         if (bytes != shard.bytes()) {
             throw file.damaged("is damaged: it has " + bytes + " bytes, and its manifest states " + shard.bytes());
         }

@@ -25,6 +25,10 @@ public record RestoreTask(Task task, Progress progress) {
 
     /** Returns when the primaries and their replicas have all the data. Otherwise it throws a failure or a refusal. */
     public void run() {
+        if (task.hasJournal()) {
+            new TimeRestore(task, progress).run();
+            return;
+        }
         if (task.backup().isEmpty() && task.files().isEmpty()) {
             throw new Refusal("the restore names neither a backup nor a file; set spec.bootstrap.restore");
         }
@@ -50,6 +54,10 @@ public record RestoreTask(Task task, Progress progress) {
 
     /** Returns if a backup can be read and fits the servers. It writes nothing, so clients may use the servers meanwhile. */
     public void check() {
+        if (task.hasJournal()) {
+            new TimeRestore(task, progress).check();
+            return;
+        }
         try (Store store = Store.open(task.store())) {
             StoredBackups.Named backup = backup(store);
             List<RestoreFile> files = RestoreFile.ofBackup(backup, store, SlotSet.ALL);
@@ -59,7 +67,7 @@ public record RestoreTask(Task task, Progress progress) {
                             task.cluster(),
                             SlotSet.ALL,
                             false,
-                            new CheckMode.BesideClients(backup.manifest()),
+                            new CheckMode.BesideClients(backup.manifest().shards()),
                             store,
                             progress)
                     .run(files);
@@ -93,7 +101,7 @@ public record RestoreTask(Task task, Progress progress) {
         try (Target target = Target.open(task.cluster(), slots)) {
             // The wait may have been long, and the data must not be deleted while the store is away.
             files.getFirst().requireIn(store);
-            CopyPass copy = new CopyPass(files, target, refill, store, progress);
+            CopyPass copy = new CopyPass(files, CopyPass.Sequel.NONE, target, refill, store, progress);
             notes.addAll(notes(copy.run(findings.map(CheckPass.Findings::checksums)), refill));
             notes.addAll(copy.notes());
         }

@@ -54,13 +54,22 @@ record Room(Primary primary, List<RestoreFile> files) {
 
     /** Returns by how much the mover raises {@code maxmemory}. The container must survive that. */
     long loanBytes() {
+        if (files.getFirst().isBase()) {
+            // The journal's writes may fill the server, and it evicts nothing during a replay.
+            return primary.hasMaxmemory() ? largestLoan() : 0;
+        }
         if (!primary.hasMaxmemory() || primary.mayEvict(false) || !hasFitted()) {
             return 0;
         }
-        long wanted = primary.memoryBytes() / 10 + LEAST_LOAN + primary.backlogBytes();
-        if (tookBytes().orElseThrow() + wanted < primary.roomBytes() / 4 * 3) {
-            return 0;
-        }
+        return tookBytes().orElseThrow() + wantedLoan() < primary.roomBytes() / 4 * 3 ? 0 : largestLoan();
+    }
+
+    private long wantedLoan() {
+        return primary.memoryBytes() / 10 + LEAST_LOAN + primary.backlogBytes();
+    }
+
+    private long largestLoan() {
+        long wanted = wantedLoan();
         long limit = primary.shard().primary().memoryLimitBytes();
         return limit == 0
                 ? wanted

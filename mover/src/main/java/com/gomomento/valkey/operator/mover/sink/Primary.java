@@ -179,6 +179,14 @@ public record Primary(
         }
     }
 
+    /** Throws a {@link Refusal} unless the server can keep a key whose TTL has passed, because a later write may prolong it. */
+    public void requireImportMode() {
+        if (version.isOlderThan(8, 1)) {
+            throw new Refusal(
+                    "a restore to a time needs Valkey 8.1 or newer; use that, or restore a backup by its name");
+        }
+    }
+
     /** Throws a {@link Refusal} unless the server can hold a TTL on a field of this hash. */
     void requireFieldTtls(byte[] hash) {
         if (version.isOlderThan(9, 0)) {

@@ -193,19 +193,21 @@ public final class Target implements AutoCloseable {
 
     /** Sends a command, other than {@code SELECT}, to a slot's primary. Its reply must hold no error, not even inside an array. */
     public void send(int slot, int database, byte[]... words) {
-        send(owner(slot), database, words);
+        ShardWriter shard = owner(slot);
+        shard.inTurn(() -> {
+            send(shard, database, words);
+            shard.pace();
+        });
     }
 
     /** Sends a command to each primary, as {@link #send} does. */
     public void sendToAll(int database, byte[]... words) {
-        shards.forEach(shard -> send(shard, database, words));
+        shards.forEach(shard -> shard.inTurn(() -> send(shard, database, words)));
     }
 
     private static void send(ShardWriter shard, int database, byte[]... words) {
-        shard.inTurn(() -> {
-            shard.pipeline().select(database, false);
-            shard.pipeline().send(new SentCommand.Write(words[0]), words);
-        });
+        shard.pipeline().select(database, false);
+        shard.pipeline().send(new SentCommand.Write(words[0]), words);
     }
 
     /** Sends a command behind all others of its shard, and returns the reply. An error reply is thrown. */

@@ -114,7 +114,7 @@ final class S3Store implements Store {
     @Override
     public boolean create(String path, byte[] content, String draft) {
         PutObjectRequest put = put(path)
-                .contentType("application/json")
+                .contentType(path.endsWith(".json") ? "application/json" : "application/octet-stream")
                 .contentMD5(S3Upload.md5(content, content.length))
                 .build();
         return call("written", path, () -> {
@@ -156,11 +156,11 @@ final class S3Store implements Store {
     }
 
     @Override
-    public List<String> folders() {
-        String base = prefixOf("");
+    public List<String> folders(String parent) {
+        String base = prefixOf(parent);
         return call(
                 "listed",
-                "",
+                parent,
                 () -> client
                         .listObjectsV2Paginator(
                                 list -> list.bucket(bucket()).prefix(base).delimiter("/"))

@@ -58,8 +58,8 @@ public interface Store extends AutoCloseable {
     /** Returns the names of the files right in a folder that begin with {@code start}. */
     List<String> list(String folder, String start);
 
-    /** Returns the names of the folders right below the store's prefix. */
-    List<String> folders();
+    /** Returns the names of the folders right in a folder. The store's prefix is the folder without a name. */
+    List<String> folders(String folder);
 
     /** Returns the unfinished uploads in a folder whose names begin with {@code start}. */
     List<Unfinished> unfinished(String folder, String start);

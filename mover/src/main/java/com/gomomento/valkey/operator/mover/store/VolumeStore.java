@@ -133,8 +133,8 @@ final class VolumeStore implements Store {
     }
 
     @Override
-    public List<String> folders() {
-        return names("", file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS));
+    public List<String> folders(String folder) {
+        return names(folder, file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS));
     }
 
     private List<String> files(String folder, String start) {

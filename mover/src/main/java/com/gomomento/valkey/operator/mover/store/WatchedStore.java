@@ -63,8 +63,8 @@ final class WatchedStore implements Store {
     }
 
     @Override
-    public List<String> folders() {
-        return call("", store::folders);
+    public List<String> folders(String folder) {
+        return call(folder, () -> store.folders(folder));
     }
 
     @Override

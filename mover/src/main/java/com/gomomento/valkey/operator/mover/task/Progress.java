@@ -90,6 +90,11 @@ public final class Progress {
         report.put("backup", name);
     }
 
+    /** Sets which times a journal has. */
+    public synchronized void journal(ObjectNode times) {
+        report.set("journal", times);
+    }
+
     /** Sets how far an import is behind its source. */
     public synchronized void lagBytes(long count) {
         report.put("lagBytes", count);

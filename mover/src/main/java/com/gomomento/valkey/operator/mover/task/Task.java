@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -90,6 +91,25 @@ public final class Task {
     /** True if another mover has checked the backup. The servers may then lack this mover's user at first. */
     public boolean checked() {
         return fields.optionalFlag("checked").orElse(false);
+    }
+
+    /** Returns the UID of the cluster whose journal is written or read. */
+    public String journal() {
+        String uid = fields.text("journal");
+        if (!uid.matches("[A-Za-z0-9-]+")) {
+            throw fields.wrong("journal");
+        }
+        return uid;
+    }
+
+    /** True if a restore reads a {@link #journal}. */
+    public boolean hasJournal() {
+        return fields.has("journal");
+    }
+
+    /** Returns the time to which a journal is restored; empty for the latest. */
+    public Optional<Instant> time() {
+        return fields.has("time") ? Optional.of(fields.time("time")) : Optional.empty();
     }
 
     /** Returns the server to import from. */

@@ -37,6 +37,18 @@ public final class Psync {
      */
     public static Optional<String> resume(Connection connection, String replicationId, long offset) throws IOException {
         introduce(connection);
+        return partial(connection, replicationId, offset);
+    }
+
+    /** Like {@link #resume}, but names no version. A primary makes each move of a slot wait for the replicas that have named one. */
+    public static Optional<String> resumeUnannounced(Connection connection, String replicationId, long offset)
+            throws IOException {
+        connection.call("REPLCONF", "capa", "eof", "capa", "psync2");
+        return partial(connection, replicationId, offset);
+    }
+
+    private static Optional<String> partial(Connection connection, String replicationId, long offset)
+            throws IOException {
         String[] answer = request(connection, replicationId, offset + 1);
         return answer[0].equals("+CONTINUE")
                 ? Optional.of(answer.length > 1 ? answer[1] : replicationId)

@@ -163,7 +163,18 @@ class SeveralMoversTest {
 
     private static Manifest manifestOf(BackupRun run) {
         Manifest.Shard shard = new Manifest.Shard(
-                0, SlotSet.ALL, run.file(0), 1, "0".repeat(64), Instant.EPOCH, "9.1.0", 80, List.of(), List.of(), 0);
+                0,
+                SlotSet.ALL,
+                run.file(0),
+                1,
+                "0".repeat(64),
+                Instant.EPOCH,
+                "9.1.0",
+                80,
+                List.of(),
+                List.of(),
+                0,
+                Optional.empty());
         return new Manifest(
                 "uid", "shop", "cache", ClusterMode.CLUSTER, Instant.EPOCH, List.of(shard), Optional.empty());
     }

@@ -78,7 +78,7 @@ record TurnStore(Map<String, byte[]> files, Set<String> uploads, boolean conditi
     }
 
     @Override
-    public List<String> folders() {
+    public List<String> folders(String folder) {
         return files.keySet().stream()
                 .map(path -> path.substring(0, path.indexOf('/')))
                 .distinct()

@@ -105,8 +105,8 @@ class StoredBackupsTest {
 
     private void write(String name, String cluster, long second, Optional<Provenance> provenance) throws IOException {
         Instant at = Instant.ofEpochSecond(second);
-        Manifest.Shard shard =
-                new Manifest.Shard(0, SlotSet.ALL, "file", 1, "0".repeat(64), at, "9.1.0", 80, List.of(), List.of(), 1);
+        Manifest.Shard shard = new Manifest.Shard(
+                0, SlotSet.ALL, "file", 1, "0".repeat(64), at, "9.1.0", 80, List.of(), List.of(), 1, Optional.empty());
         Files.write(
                 Files.createDirectory(folder.resolve(name)).resolve(Manifest.FILE),
                 new Manifest("id", "shop", cluster, ClusterMode.CLUSTER, at, List.of(shard), provenance).toJson());

@@ -27,7 +27,7 @@ class UnpackingTest {
     private static final byte[] FIRST = "the first part, ".repeat(40).getBytes(UTF_8);
     private static final byte[] SECOND = "the second".getBytes(UTF_8);
     private static final RestoreFile FILE =
-            new RestoreFile("a", "a", 0, SlotSet.ALL, Optional.empty(), Optional.empty(), Optional.empty());
+            new RestoreFile("a", "a", 0, SlotSet.ALL, Optional.empty(), Optional.empty(), Optional.empty(), false);
 
     private static byte[] pack(String format, byte[] content) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -77,19 +77,21 @@ public record MoverCluster(boolean standalone, List<ValkeyServer> primaries, Lis
     }
 
     private MoverCluster ready() {
-        for (ValkeyServer server : all()) {
-            for (MoverUser user : MoverUser.values()) {
-                ok(
-                        server,
-                        ("ACL SETUSER " + user.username() + " reset on >" + PASSWORD + " " + user.rights())
-                                .split(" +", -1));
-            }
-        }
+        all().forEach(MoverCluster::addUsers);
         Eventually.holds(
                 "replicas in sync",
                 Mover.LIMIT,
                 () -> replicas.stream().allMatch(replica -> info(replica).is("master_link_status", "up")));
         return this;
+    }
+
+    static void addUsers(ValkeyServer server) {
+        for (MoverUser user : MoverUser.values()) {
+            ok(
+                    server,
+                    ("ACL SETUSER " + user.username() + " reset on >" + PASSWORD + " " + user.rights())
+                            .split(" +", -1));
+        }
     }
 
     /** Returns the primaries, and then the replicas. */

@@ -1,0 +1,189 @@
+package com.gomomento.valkey.operator.mover.journal;
+
+import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
+import com.gomomento.valkey.operator.mover.backup.ShardCopy;
+import com.gomomento.valkey.operator.mover.store.Store;
+import com.gomomento.valkey.operator.mover.task.Cluster;
+import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Progress;
+import com.gomomento.valkey.operator.mover.task.Sleep;
+import com.gomomento.valkey.operator.mover.task.Task;
+import com.gomomento.valkey.operator.mover.task.Workers;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes the journal of a cluster, until it is stopped or fails. The next mover goes on from the last file. */
+public final class JournalTask {
+
+    private static final Duration ROUND = Duration.ofSeconds(1);
+
+    /** A round waits this long for its marks' bytes. Those that come later count in a later round. */
+    private static final Duration FOR_BYTES = Duration.ofMillis(250);
+
+    private static final Duration AFTER_FAILED_SNAPSHOT = Duration.ofSeconds(10);
+
+    private final Cluster cluster;
+    private final Store store;
+    private final Progress progress;
+    private final JournalFolder folder;
+    private final Uploads uploads;
+    private final Recording recording;
+    private final Workers workers = new Workers();
+    private final List<Follower> followers = new CopyOnWriteArrayList<>();
+    private volatile String snapshotFault = "";
+
+    private JournalTask(Task task, Store store, Progress progress) {
+        this.cluster = task.cluster();
+        this.store = store;
+        this.progress = progress;
+        this.folder = new JournalFolder(store, task.journal());
+        this.uploads = new Uploads(folder, progress);
+        long lastNumber = folder.lastNumber().orElse(0);
+        JournalFile last = lastReadable(lastNumber);
+        uploads.report(last);
+        this.recording = new Recording(last, lastNumber + 1, uploads::add);
+        last.tracks().forEach(track -> follow(track.name()));
+    }
+
+    /** Never returns. */
+    public static void run(Task task, Progress progress) {
+        try (Store store = Store.open(task.store());
+                Survey survey = new Survey(task.cluster())) {
+            new JournalTask(task, store, progress).run(survey);
+        }
+    }
+
+    /** What a damaged file had is stored again, if the servers still have it. */
+    private JournalFile lastReadable(long lastNumber) {
+        long first = folder.firstNumber().orElse(1);
+        for (long number = lastNumber; number >= first; number--) {
+            Optional<JournalFile> file = folder.read(number).file();
+            if (file.isPresent()) {
+                return file.get();
+            }
+        }
+        return JournalFile.NONE;
+    }
+
+    private void run(Survey survey) {
+        workers.start("uploads", uploads::run);
+        workers.start("snapshots", this::takeSnapshots);
+        progress.onStop(() -> {
+            recording.seal();
+            uploads.await();
+        });
+        progress.phase(Stage.FOLLOWING);
+        while (true) {
+            long next = System.nanoTime() + ROUND.toNanos();
+            round(survey);
+            workers.check();
+            progress.message(Stream.of(uploads.fault(), snapshotFault)
+                    .filter(text -> !text.isEmpty())
+                    .collect(Collectors.joining("; ")));
+            Sleep.sleep(Duration.ofNanos(Math.max(0, next - System.nanoTime())));
+        }
+    }
+
+    private void round(Survey survey) {
+        List<Follower> ended = followers.stream().filter(Follower::hasEnded).toList();
+        followers.removeAll(ended);
+        ended.forEach(follower -> recording.end(follower.track()));
+        List<Shard> shards = Shard.among(survey.round(Instant.now().truncatedTo(ChronoUnit.MILLIS)));
+        // Rounded up, so that no point has a write from after its time.
+        Instant answered = Instant.now().truncatedTo(ChronoUnit.MILLIS).plusMillis(1);
+        List<Mark> marks = assign(shards);
+        long due = System.nanoTime() + FOR_BYTES.toNanos();
+        while (!recording.hasReached(marks) && System.nanoTime() - due < 0) {
+            Sleep.sleep(Duration.ofMillis(10));
+        }
+        if (uploads.hasRoom()) {
+            recording.round(marks, answered);
+        }
+    }
+
+    /** Gives each shard the follower whose track its primary goes on with, and returns the marks. */
+    private List<Mark> assign(List<Shard> shards) {
+        Map<String, Follower> idle = new HashMap<>();
+        followers.forEach(
+                follower -> idle.put(recording.track(follower.track()).last().id(), follower));
+        List<Follower> unseen = new ArrayList<>(followers);
+        List<Mark> marks = new ArrayList<>();
+        for (Shard shard : shards) {
+            Server primary = shard.primary();
+            Follower follower = Optional.ofNullable(
+                            idle.remove(primary.position().id()))
+                    .or(() -> primary.replication().find("master_replid2").map(idle::remove))
+                    .orElseGet(() -> begin(primary));
+            unseen.remove(follower);
+            follower.see(Optional.of(shard));
+            marks.add(new Mark(follower.track(), shard.slots(), primary.position(), primary.askedAt()));
+        }
+        for (Follower follower : unseen) {
+            follower.see(Optional.empty());
+            if (!recording.isMarked(follower.track())) {
+                follower.end();
+            }
+        }
+        return marks;
+    }
+
+    /**
+     * The stream is stored from now on, and a snapshot follows. The other way round, a long snapshot would outlast the backlog. A primary that
+     * has never had a replica gets its backlog and a new id with that snapshot, so only its second track counts.
+     */
+    private Follower begin(Server primary) {
+        return follow(recording.begin(primary.position()));
+    }
+
+    private Follower follow(String track) {
+        Follower follower = new Follower(cluster, recording, track, uploads::hasRoom);
+        followers.add(follower);
+        workers.start("follow-" + track, follower::run);
+        return follower;
+    }
+
+    /** One at a time, as in a backup, so that a Kubernetes node has the memory for its forks. */
+    private void takeSnapshots() {
+        while (true) {
+            try {
+                for (Follower follower : followers) {
+                    if (recording.needsSnapshot(follower.track())
+                            && uploads.fault().isEmpty()) {
+                        follower.shard()
+                                .flatMap(JournalTask::source)
+                                .ifPresent(source -> takeSnapshot(follower.track(), source));
+                    }
+                }
+                snapshotFault = "";
+                Sleep.sleep(Duration.ofMillis(100));
+            } catch (Failure e) {
+                snapshotFault = String.valueOf(e.getMessage());
+                Sleep.sleep(AFTER_FAILED_SNAPSHOT);
+            }
+        }
+    }
+
+    /** A primary is asked only if no replica is on its way. */
+    private static Optional<Server> source(Shard shard) {
+        return shard.replicas().stream()
+                .findFirst()
+                .or(() -> Optional.of(shard.primary())
+                        .filter(primary -> primary.replication().is("connected_slaves", "0")));
+    }
+
+    private void takeSnapshot(String track, Server source) {
+        store.unfinished(folder.snapshots(), "")
+                .forEach(upload -> upload.abort().run());
+        String file = Track.randomName() + ".rdb";
+        recording.add(track, ShardCopy.ofAnySlots(cluster, source.node(), store, folder.snapshots(), file));
+    }
+}

@@ -3,14 +3,14 @@ groups:
   - name: valkey
     rules:
       # This also finds a cluster without any status, and one that goes from one bad state to the next. A new cluster is
-      # not stuck while data arrives, nor while its import waits for the cut-over, which may last for days.
+      # not stuck while data arrives, nor while its import waits for the cut-over, which may last for days, nor while it is a standby.
       - alert: ValkeyClusterNotActive
         expr: >-
           max by (namespace, cluster_name) (valkey_cluster_created)
           unless on (namespace, cluster_name) valkey_cluster_state{state="Active"} == 1
           unless on (namespace, cluster_name) (
             valkey_cluster_state{state="Creating"} == 1 and on (namespace, cluster_name) (
-              valkey_cluster_import_state{state=~"Following|Scanned"} == 1
+              valkey_cluster_import_state{state=~"Following|Scanned"} == 1 or valkey_cluster_restore_state{state="Following"} == 1
               or delta(valkey_cluster_import_copied_keys[5m]) > 0 or delta(valkey_cluster_import_copied_bytes[5m]) > 0
               or delta(valkey_cluster_restore_copied_keys[5m]) > 0 or delta(valkey_cluster_restore_copied_bytes[5m]) > 0))
         for: 15m
@@ -94,12 +94,27 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A backup of {{ $labels.namespace }}/{{ $labels.cluster_name }} was due more than an hour ago; check that the operator runs"
+      - alert: ValkeyJournalGap
+        expr: >-
+          time() - max by (namespace, cluster_name, from, until) (valkey_cluster_journal_gap_end) < 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "The journal of {{ $labels.namespace }}/{{ $labels.cluster_name }} can't restore the times from {{ $labels.from }} until {{ $labels.until }}"
+      # A source that nobody writes to stores a file a minute.
+      - alert: ValkeyStandbyBehind
+        expr: >-
+          time() - max by (namespace, cluster_name) (valkey_cluster_restore_reached) > 120
+          and on (namespace, cluster_name) valkey_cluster_standby == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The standby {{ $labels.namespace }}/{{ $labels.cluster_name }} is more than two minutes behind; look at its source and at status.restore.message"
       # The count also finds attempts that fail again and again, which are Pending and Running by turns.
       - alert: ValkeyRestoreFailed
         expr: >-
           max by (namespace, cluster_name) (
             valkey_cluster_restore_state{state="Failed"} == 1 or valkey_cluster_restore_failures >= 3)
-          unless on (namespace, cluster_name) valkey_cluster_restore_state{state="Completed"} == 1
+          unless on (namespace, cluster_name) valkey_cluster_restore_state{state=~"Following|Completed"} == 1
         for: 5m
         labels: {severity: critical}
         annotations:

@@ -59,11 +59,31 @@ spec:
           each:
             type: Gauge
             gauge: {path: [status, backup, next]}
+        - name: journal_until
+          help: The store has every write up to this time, in seconds since 1970.
+          each:
+            type: Gauge
+            gauge: {path: [status, backup, continuous, until]}
+        - name: journal_gap_end
+          help: When a gap of the journal ended, in seconds since 1970.
+          each:
+            type: Gauge
+            gauge: {path: [status, backup, continuous, gaps], valueFrom: [until], labelsFromPath: {from: [from], until: [until]}}
+        - name: standby
+          help: 1 for a standby that is not promoted.
+          each:
+            type: Gauge
+            gauge: {path: [spec, bootstrap, restore, follow]}
+        - name: restore_reached
+          help: The data from a journal has every write up to this time, in seconds since 1970.
+          each:
+            type: Gauge
+            gauge: {path: [status, restore, reached]}
         - name: restore_state
           help: 1 for the present state of a restore.
           each:
             type: StateSet
-            stateSet: {path: [status, restore, state], labelName: state, list: [Pending, Running, Completed, Failed]}
+            stateSet: {path: [status, restore, state], labelName: state, list: [Pending, Running, Following, Completed, Failed]}
         - name: restore_failures
           help: Attempts of the restore that have failed.
           each:

@@ -93,6 +93,17 @@ spec:
                 - rule: "!has(self.bootstrap) || has(oldSelf.bootstrap)"
                   fieldPath: .bootstrap
                   message: bootstrap cannot be added after the cluster was created; create a new cluster with bootstrap
+                - rule: "!has(self.backup) || !has(self.backup.continuous) || !self.backup.continuous || self.replicasPerShard > 0"
+                  fieldPath: .replicasPerShard
+                  message: replicasPerShard is 0, allowed with backup.continuous is 1 or more, because the journal follows a replica
+                - rule: >-
+                    !oldSelf.?bootstrap.?restore.?follow.orValue(false) || self.?bootstrap.?restore.?follow.hasValue()
+                  fieldPath: .bootstrap
+                  message: follow cannot be removed from a standby; to promote it, set bootstrap.restore.follow to false
+                - rule: >-
+                    !self.?bootstrap.?restore.?follow.orValue(false) || oldSelf.?bootstrap.?restore.?follow.orValue(false)
+                  fieldPath: .bootstrap
+                  message: follow cannot become true after the cluster was created, because a promotion cannot be undone; create a new standby
                 - rule: "!has(self.password) || !has(self.acl) || self.acl.all(user, user.username != 'default')"
                   fieldPath: .password
                   message: password is for the user default, but acl has that user, too; remove one of them
@@ -299,7 +310,7 @@ spec:
                         minLength: 1
                         maxLength: 128
                         x-kubernetes-validations:
-                          - rule: '!(self in [''_operator'', ''_replication'', ''_operator-identity'', ''_operator-exporter'', ''_operator-backup'', ''_operator-restore'', ''_operator-import'', ''_operator-client-rights''])'
+                          - rule: '!(self in [''_operator'', ''_replication'', ''_operator-identity'', ''_operator-exporter'', ''_operator-backup'', ''_operator-restore'', ''_operator-import'', ''_operator-journal'', ''_operator-client-rights''])'
                             messageExpression: >-
                               'username is \'' + self + '\', but this name is reserved for the operator'
                             message: username is reserved for the operator
@@ -1272,6 +1283,10 @@ spec:
                   anyOf: [{enum: ['an object, such as {store: {s3: {bucket: NAME}}}']}, {not: {minProperties: 1, maxProperties: 0}}]
                   description: Where backups are kept, when they are taken, and what happens to a shard that has lost all its copies.
                   required: [store]
+                  x-kubernetes-validations:
+                    - rule: "!has(self.continuous) || !self.continuous || has(self.store.s3) && has(self.schedule)"
+                      fieldPath: .continuous
+                      message: continuous may be true only with store.s3 and a schedule, because a journal goes on from the scheduled backups
                   properties:
                     store: &store
                       type: object
@@ -1413,6 +1428,11 @@ spec:
                       type: boolean
                       description: >-
                         If true, the schedule starts no backups. You can still create a ValkeyBackup. Default: false.
+                    continuous:
+                      type: boolean
+                      description: >-
+                        If true, every write is also stored in a journal. You can then restore any time, and run a standby. It needs
+                        store.s3, a schedule and a replica. Default: false.
                     retention:
                       type: object
                       anyOf: [{enum: ['an object, such as {count: 7}']}, {not: {minProperties: 1, maxProperties: 0}}]
@@ -1463,17 +1483,25 @@ spec:
                     restore:
                       type: object
                       anyOf: [{enum: ['an object, such as {backupRef: NAME}']}, {not: {minProperties: 1, maxProperties: 0}}]
-                      description: Fills the cluster from a backup, or from plain RDB files. The number of shards and the mode may differ from theirs.
+                      description: >-
+                        Fills the cluster from a backup, from a journal, or from plain RDB files. The number of shards and the mode may
+                        differ from theirs.
                       x-kubernetes-validations:
-                        - rule: "(has(self.backupRef) ? 1 : 0) + (has(self.name) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.newest) && self.newest ? 1 : 0) == 1"
-                          messageExpression: >-
-                            has(self.backupRef) || has(self.name) || has(self.files)
-                            ? 'restore has several of backupRef, name, newest and files, but only one of them may be set'
-                            : 'restore has none of backupRef, name, newest and files; set one of them'
-                          message: set one of backupRef, name, newest and files
-                        - rule: "has(self.store) || !has(self.name) && !has(self.files) && !(has(self.newest) && self.newest)"
+                        - rule: "(has(self.backupRef) ? 1 : 0) + (has(self.name) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.newest) && self.newest ? 1 : 0) <= 1"
+                          message: restore has several of backupRef, name, newest and files, but only one of them may be set
+                        - rule: "has(self.backupRef) || has(self.name) || has(self.files) || has(self.newest) && self.newest || has(self.time) || has(self.follow)"
+                          message: restore has none of backupRef, name, newest, files, time and follow; set one of them
+                        - rule: >-
+                            !has(self.time) && !(has(self.follow) && self.follow)
+                            || !has(self.backupRef) && !has(self.files) && !(has(self.newest) && self.newest)
+                            && (!has(self.name) || self.name.matches('^journal_[A-Za-z0-9-]{1,64}$'))
+                          message: time and follow read a journal, so leave out backupRef, newest and files; name may only be a journal's folder, such as journal_UID
+                        - rule: "!has(self.follow) || !self.follow || !has(self.time) || self.time.lowerAscii() == 'latest'"
+                          fieldPath: .time
+                          message: a standby follows the latest time, so leave out time, or set follow to false
+                        - rule: "has(self.store) || has(self.backupRef) || !has(self.name) && !has(self.files) && !(has(self.newest) && self.newest) && !has(self.time) && !has(self.follow)"
                           fieldPath: .store
-                          message: with name, newest or files, store must be set
+                          message: with name, newest, files, time or follow, store must be set
                         - rule: "!has(self.store) || !has(self.backupRef)"
                           fieldPath: .store
                           message: with backupRef, store must be left out, because a ValkeyBackup knows its store
@@ -1488,8 +1516,8 @@ spec:
                         name:
                           type: string
                           description: >-
-                            Name of a backup's folder in the store. It needs no ValkeyBackup. Up to 253 characters. Example:
-                            orders-before-upgrade
+                            Name of a backup's folder in the store. It needs no ValkeyBackup. With time or follow, it chooses among
+                            the folders of several journals. Up to 253 characters. Example: orders-before-upgrade
                           minLength: 1
                           maxLength: 253
                         newest:
@@ -1497,6 +1525,22 @@ spec:
                           description: >-
                             Restores the newest backup in the store, but no undo backup and none that was taken while DataLost was set.
                             If several clusters have written there, the status asks for a name. Default: false.
+                        time:
+                          type: string
+                          description: >-
+                            Restores the data of this time from the journal in the store. It is an RFC 3339 time, or Latest. Up to 40
+                            characters. Example: 2027-03-01T09:30:00Z
+                          maxLength: 40
+                          x-kubernetes-validations:
+                            - rule: self.matches('^(?i)(latest|[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9]{2}:[0-9]{2}(:[0-9]{2}([.][0-9]{1,9})?)?(Z|[+-][0-9]{2}:[0-9]{2}))$')
+                              messageExpression: >-
+                                'time is \'' + self + '\', allowed is Latest, or a time with its zone, such as 2027-03-01T09:30:00Z'
+                              message: time must be Latest, or a time with its zone, such as 2027-03-01T09:30:00Z
+                        follow:
+                          type: boolean
+                          description: >-
+                            If true, the cluster is a standby. It replays the journal in the store as that grows, and stays closed to
+                            clients. Set it to false to promote the standby, which can't be undone. Default: false.
                         files:
                           type: array
                           nullable: true
@@ -2048,6 +2092,42 @@ spec:
                       type: string
                       format: date-time
                       description: When the cluster last lost data. Retention keeps the backups from before that time.
+                    lastEmptied:
+                      type: string
+                      format: date-time
+                      description: When a lost shard last came back empty, or from a backup. A standby does not follow past that time.
+                    continuous:
+                      type: object
+                      description: The times that the journal can restore. It is updated every few seconds, or each minute while nobody writes.
+                      properties:
+                        location:
+                          type: string
+                          description: The journal's folder.
+                        from:
+                          type: string
+                          format: date-time
+                          description: The first time that can be restored.
+                        until:
+                          type: string
+                          format: date-time
+                          description: The store has every write up to this time.
+                        gaps:
+                          type: array
+                          description: The last ten spans of time that can't be restored, the oldest first.
+                          items:
+                            type: object
+                            properties:
+                              from:
+                                type: string
+                                format: date-time
+                                description: The last time before the gap that can be restored.
+                              until:
+                                type: string
+                                format: date-time
+                                description: The first time after the gap that can be restored.
+                        message:
+                          type: string
+                          description: Why writes are not stored just now.
                 restoreRequest:
                   type: object
                   description: What has become of the last request to restore a backup into the running cluster.
@@ -2066,7 +2146,7 @@ spec:
                       description: How far it is, what it waits for, or why it has failed.
                     newest:
                       type: string
-                      description: Name of the backup that the check has found, if the request asks for the newest one.
+                      description: Name of the backup that the check has found, if the request asks for the newest one or for a time.
                     undoBackup:
                       type: string
                       description: Name of the ValkeyBackup that gets the data from before the restore.
@@ -2100,7 +2180,7 @@ spec:
                     state:
                       type: string
                       description: >-
-                        The state in one word. An import is Following while it repeats the source's writes. It is Scanned if it has read
+                        The state in one word. An import or a standby is Following while it repeats the source's writes. An import is Scanned if it has read
                         the keys once, and gets no later writes. Failed means that another attempt would not help.
                       enum: [Pending, Running, Following, Scanned, Completed, Failed]
                     message:
@@ -2108,11 +2188,19 @@ spec:
                       description: How far it is, what it waits for, or why it has failed.
                     backup:
                       type: string
-                      description: Name of the backup that is restored.
+                      description: Name of the backup that is restored. For a journal, it has the UID of the journal's cluster and a time.
                     takenAt:
                       type: string
                       format: date-time
                       description: When that backup was taken.
+                    reached:
+                      type: string
+                      format: date-time
+                      description: The data from a journal has every write up to this time.
+                    lagSeconds:
+                      type: integer
+                      format: int64
+                      description: How many seconds a standby that follows is behind. It is up to a minute while nobody writes to the source.
                     slots:
                       type: string
                       description: The slots that are restored, such as 0-5460.

@@ -445,7 +445,7 @@ spec:
                         minLength: 1
                         maxLength: 128
                         x-kubernetes-validations:
-                          - rule: '!(self in [''_operator'', ''_replication'', ''_operator-identity'', ''_operator-exporter'', ''_operator-backup'', ''_operator-restore'', ''_operator-import'', ''_operator-client-rights''])'
+                          - rule: '!(self in [''_operator'', ''_replication'', ''_operator-identity'', ''_operator-exporter'', ''_operator-backup'', ''_operator-restore'', ''_operator-import'', ''_operator-journal'', ''_operator-client-rights''])'
                             messageExpression: >-
                               'username is \'' + self + '\', but this name is reserved for the operator'
                             message: username is reserved for the operator

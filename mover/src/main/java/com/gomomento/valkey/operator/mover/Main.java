@@ -5,8 +5,11 @@ import com.gomomento.valkey.operator.mover.backup.BackupTask;
 import com.gomomento.valkey.operator.mover.backup.DeletionTask;
 import com.gomomento.valkey.operator.mover.imports.ImportTask;
 import com.gomomento.valkey.operator.mover.journal.JournalTask;
+import com.gomomento.valkey.operator.mover.journal.Journals;
 import com.gomomento.valkey.operator.mover.manifest.StoredBackups;
 import com.gomomento.valkey.operator.mover.restore.RestoreTask;
+import com.gomomento.valkey.operator.mover.restore.StandbyTask;
+import com.gomomento.valkey.operator.mover.store.Store;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Refusal;
@@ -62,11 +65,19 @@ public final class Main {
             case DELETE -> new DeletionTask(task).run();
             case RESTORE -> new RestoreTask(task, progress).run();
             case CHECK -> new RestoreTask(task, progress).check();
-            case LIST -> StoredBackups.print(task.store(), OUT::println);
+            case LIST -> list(task);
             case IMPORT -> new ImportTask(task, progress).run();
             case JOURNAL -> JournalTask.run(task, progress);
+            case STANDBY -> StandbyTask.run(task, progress);
         }
         end(Stage.COMPLETED, Optional.empty());
+    }
+
+    private static void list(Task task) {
+        try (Store store = Store.open(task.store())) {
+            StoredBackups.print(store, OUT::println);
+            Journals.print(store, OUT::println);
+        }
     }
 
     private void report() {

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.backup;
 
+import java.time.Instant;
+
 /** One write for backups, restores and imports. All of them can be repeated, and the actions of one step are independent. */
 public sealed interface BackupAction {
     /** Returns a name for the action that is the same in every step, and reads well after "could not". */
@@ -57,7 +59,16 @@ public sealed interface BackupAction {
         }
     }
 
-    /** Tell the mover of an import whether the user asks for the cut-over. */
+    /** Tell the mover of a journal that no time before this one has to be kept. */
+    record KeepFrom(Mover mover, Instant time) implements BackupAction {
+
+        @Override
+        public String key() {
+            return "tell the journal's mover what has expired";
+        }
+    }
+
+    /** Tell the mover of an import or of a standby whether the user asks for the cut-over. */
     record CutOver(Mover mover, boolean asked) implements BackupAction {
         /** The key of every such action. */
         public static final String KEY = "tell the mover of the cut-over";

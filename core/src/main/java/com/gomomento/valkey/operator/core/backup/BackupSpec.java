@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.backup;
 
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -10,13 +11,17 @@ import java.util.Optional;
  *
  * @param schedule empty without one, while it is suspended, and if it can't be read
  * @param fault which field can't be used, and why. Backups on demand work all the same.
+ * @param continuous true if every write is stored in a journal
  */
+@RecordBuilder
 public record BackupSpec(
         Store store,
         Optional<Schedule> schedule,
         Retention retention,
         OnShardLoss onShardLoss,
-        Optional<String> fault) {
+        Optional<String> fault,
+        boolean continuous)
+        implements BackupSpecBuilder.With {
     /**
      * Which backups are deleted: those beyond the count, and those over the age.
      *
@@ -46,17 +51,13 @@ public record BackupSpec(
 
     /** Returns a spec for backups on demand, which are kept for ever. */
     public static BackupSpec of(Store store) {
-        return new BackupSpec(store, Optional.empty(), Retention.FOR_EVER, OnShardLoss.DEFAULT, Optional.empty());
+        return new BackupSpec(
+                store, Optional.empty(), Retention.FOR_EVER, OnShardLoss.DEFAULT, Optional.empty(), false);
     }
 
     /** Returns the command that sets {@code onShardLoss} to this word. */
     public static String commandFor(String onShardLoss, ClusterKey cluster) {
         return "kubectl patch -n " + cluster.namespace() + " valkeycluster/" + cluster.name()
                 + " --type merge -p '{\"spec\":{\"backup\":{\"onShardLoss\":\"" + onShardLoss + "\"}}}'";
-    }
-
-    /** Returns a copy with another retention. */
-    public BackupSpec withRetention(Retention other) {
-        return new BackupSpec(store, schedule, other, onShardLoss, fault);
     }
 }

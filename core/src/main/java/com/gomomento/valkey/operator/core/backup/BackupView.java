@@ -52,9 +52,9 @@ public record BackupView(
                         .toList();
     }
 
-    /** True while a mover exists, or a backup still needs one. */
+    /** True while a mover exists, or a backup still needs one. The journal's mover never ends, so it counts only while it is not at work. */
     public boolean hasWork() {
-        return !movers.isEmpty()
+        return movers.stream().anyMatch(mover -> mover.user() != MoverUser.JOURNAL || !mover.isAtWork())
                 || backups.stream()
                         .anyMatch(backup ->
                                 backup.isUnfinished() || backup.status().leftovers());

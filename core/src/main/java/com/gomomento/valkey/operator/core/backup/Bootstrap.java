@@ -12,8 +12,24 @@ public sealed interface Bootstrap {
         return switch (this) {
             case FromBackup named -> Optional.of(named.name());
             case FromStore stored -> Optional.of(stored.name());
+            case Standby standby -> standby.source().backupName();
             case FromFiles _, Import _ -> Optional.empty();
         };
+    }
+
+    /** Returns the store and the name, if it restores a backup or a journal by those. */
+    default Optional<FromStore> fromStore() {
+        return switch (this) {
+            case FromStore stored -> Optional.of(stored);
+            case Standby standby -> Optional.of(standby.source());
+            case FromBackup _, FromFiles _, Import _ -> Optional.empty();
+        };
+    }
+
+    /** True once the user asks to end an import, or to promote a standby. */
+    default boolean isToCutOver() {
+        return (this instanceof Import running && running.cutOver())
+                || (this instanceof Standby standby && standby.promoted());
     }
     /**
      * A ValkeyBackup in the cluster's namespace.
@@ -33,11 +49,19 @@ public sealed interface Bootstrap {
         }
     }
 
-    /** A backup of which only the files are left. */
+    /** A backup of which only the files are left, or a {@link JournalTime} by its name. */
     record FromStore(Store store, String name) implements Bootstrap {
         /** In place of a name, it lets the mover choose the newest backup. No ValkeyBackup can have this name. */
         public static final String NEWEST = "@newest";
     }
+
+    /**
+     * A journal that is replayed as it grows.
+     *
+     * @param source names the latest time of that journal
+     * @param promoted true once the user asks to open the cluster
+     */
+    record Standby(FromStore source, boolean promoted) implements Bootstrap {}
 
     /** Plain RDB files, by their paths in a store. */
     record FromFiles(Store store, List<String> files) implements Bootstrap {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * have the mover's user, and refuse clients every key (invariant S26).
  *
  * @param lost which slots are refilled; empty if all slots are filled
- * @param backup the name of the backup that is read
+ * @param backup the name of the backup or of the {@link JournalTime} that is read
  * @param inPlace present if it replaces the data of a cluster that has served clients
  */
 public record Fill(
@@ -44,7 +44,7 @@ public record Fill(
     public enum State {
         PENDING,
         RUNNING,
-        /** An import has copied the source, and waits for the cut-over. */
+        /** An import or a standby has copied its source, and waits for the cut-over or the promotion. */
         FOLLOWING,
         /** An import has read all keys once, gets no later writes, and waits for the cut-over. */
         SCANNED,
@@ -121,6 +121,16 @@ public record Fill(
     /** True if a mover runs, or is to be started. */
     public boolean needsMover() {
         return isUnfinished() && state != State.FAILED && !attempt.inputs().isEmpty();
+    }
+
+    /** True while a standby has whole data, and follows its journal. That may last for years, so no change waits for it. */
+    public boolean isStandingBy() {
+        return user == MoverUser.RESTORE && state == State.FOLLOWING;
+    }
+
+    /** True if it reads a journal. */
+    public boolean replaysJournal() {
+        return backup.flatMap(JournalTime::named).isPresent();
     }
 
     /** True if clients must get no keys from this shard. */

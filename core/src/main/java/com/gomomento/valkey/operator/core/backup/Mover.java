@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param deadline until when it may run on, if it is being deleted
  * @param cutOver true if it was told to cut over
  * @param silent true if it has given no sign of life for seconds, while other pods have. Its Kubernetes node is probably dead.
+ * @param keepsFrom the time before which the mover of a journal was told to delete files
  */
 public record Mover(
         MoverUser user,
@@ -25,7 +26,8 @@ public record Mover(
         Optional<Instant> deadline,
         boolean cutOver,
         MoverReport report,
-        boolean silent) {
+        boolean silent,
+        Optional<Instant> keepsFrom) {
     /** An image is pulled and a volume is attached within this time. */
     private static final Duration LONGEST_START = Duration.ofMinutes(5);
 
@@ -44,17 +46,22 @@ public record Mover(
             Optional<Instant> deadline,
             boolean cutOver,
             MoverReport report) {
-        this(user, uid, token, sources, createdAt, deadline, cutOver, report, false);
+        this(user, uid, token, sources, createdAt, deadline, cutOver, report, false, Optional.empty());
     }
 
     /** Returns a copy that is silent. */
     public Mover fallenSilent() {
-        return new Mover(user, uid, token, sources, createdAt, deadline, cutOver, report, true);
+        return new Mover(user, uid, token, sources, createdAt, deadline, cutOver, report, true, keepsFrom);
     }
 
     /** Returns a copy with a newer report. */
     public Mover with(MoverReport newer) {
-        return new Mover(user, uid, token, sources, createdAt, deadline, cutOver, newer, silent);
+        return new Mover(user, uid, token, sources, createdAt, deadline, cutOver, newer, silent, keepsFrom);
+    }
+
+    /** Returns a copy that was told to keep its journal from this time on. */
+    public Mover keeping(Optional<Instant> from) {
+        return new Mover(user, uid, token, sources, createdAt, deadline, cutOver, report, silent, from);
     }
 
     /** True if it has started, and is neither done nor told to end. */

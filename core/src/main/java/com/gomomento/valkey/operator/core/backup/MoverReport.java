@@ -9,11 +9,18 @@ import java.util.stream.Stream;
  *
  * @param clean true if a backup that failed has left nothing in the store, or if a checked restore has failed before it deleted a key
  * @param backup the name of the backup that a restore reads, once the mover has found it
+ * @param journal what the mover of a journal has stored
  */
-public record MoverReport(Stage stage, String message, Progress progress, boolean clean, Optional<String> backup) {
+public record MoverReport(
+        Stage stage,
+        String message,
+        Progress progress,
+        boolean clean,
+        Optional<String> backup,
+        Optional<JournalTimes> journal) {
     /** Creates a report that names no backup. */
     public MoverReport(Stage stage, String message, Progress progress, boolean clean) {
-        this(stage, message, progress, clean, Optional.empty());
+        this(stage, message, progress, clean, Optional.empty(), Optional.empty());
     }
     /** How far a mover is. */
     public enum Stage {
@@ -55,11 +62,24 @@ public record MoverReport(Stage stage, String message, Progress progress, boolea
      *
      * @param totalBytes 0 if it is unknown
      * @param takenAt how old the data is
+     * @param lagSeconds how far a standby is behind the present
      */
     public record Progress(
-            long keys, long bytes, long totalBytes, long lagBytes, long crossSlotCommands, Optional<Instant> takenAt) {
+            long keys,
+            long bytes,
+            long totalBytes,
+            long lagBytes,
+            long crossSlotCommands,
+            Optional<Instant> takenAt,
+            long lagSeconds) {
         /** Nothing was counted. */
-        public static final Progress NONE = new Progress(0, 0, 0, 0, 0, Optional.empty());
+        public static final Progress NONE = new Progress(0, 0, 0, 0, 0, Optional.empty(), 0);
+
+        /** Returns these counts, with the time of earlier ones if they have none. */
+        public Progress orTimeOf(Progress earlier) {
+            return new Progress(
+                    keys, bytes, totalBytes, lagBytes, crossSlotCommands, takenAt.or(earlier::takenAt), lagSeconds);
+        }
     }
 
     /** Returns a report without counts. */

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +30,9 @@ public record MoverTask(String token, Job job, Optional<Servers> servers, Option
         LIST,
         IMPORT,
         /** Stores every write of the cluster. */
-        JOURNAL
+        JOURNAL,
+        /** Restores a journal, and goes on replaying it until the cut-over. */
+        STANDBY
     }
 
     /** The kind of work. */
@@ -44,8 +47,10 @@ public record MoverTask(String token, Job job, Optional<Servers> servers, Option
                         case LIST -> Action.LIST;
                         case CHECK -> Action.CHECK;
                         case COPY -> Action.RESTORE;
+                        case FOLLOW -> Action.STANDBY;
                     };
                 case Import _ -> Action.IMPORT;
+                case Journal _ -> Action.JOURNAL;
             };
         }
 
@@ -55,6 +60,7 @@ public record MoverTask(String token, Job job, Optional<Servers> servers, Option
                 case Take _, Delete _ -> MoverUser.BACKUP;
                 case Restore restore -> restore.extent() == Extent.CHECK ? MoverUser.BACKUP : MoverUser.RESTORE;
                 case Import _ -> MoverUser.IMPORT;
+                case Journal _ -> MoverUser.JOURNAL;
             };
         }
     }
@@ -66,13 +72,30 @@ public record MoverTask(String token, Job job, Optional<Servers> servers, Option
      */
     public record Take(Store store, Backup backup, Provenance provenance, boolean mayWrite) implements Job {}
 
+    /**
+     * Store every write.
+     *
+     * @param mayWrite as for {@link Take}
+     * @param lastEmptied {@link BackupSummary#lastEmptied}, which the journal notes for its standbys
+     * @param closed the slots that are being refilled. The journal keeps their data from before the loss.
+     * @param keepFrom what a {@link BackupAction.KeepFrom} would say now
+     */
+    public record Journal(
+            Store store,
+            Provenance provenance,
+            boolean mayWrite,
+            Optional<Instant> lastEmptied,
+            SlotSet closed,
+            Optional<Instant> keepFrom)
+            implements Job {}
+
     /** Delete the files of a backup, and no others. */
     public record Delete(Store store, Backup backup) implements Job {}
 
     /**
      * Load a backup or plain RDB files.
      *
-     * @param name of the backup; empty for plain files
+     * @param name of the backup or of a {@link JournalTime}; empty for plain files
      * @param id the UID of its ValkeyBackup, if that is known
      * @param slots the lost slots to refill. If it is empty, all keys of the cluster are replaced.
      * @param checked true if another mover has checked the backup. This one reads it only once. It may start while the servers lack its
@@ -116,7 +139,9 @@ public record MoverTask(String token, Job job, Optional<Servers> servers, Option
         /** It checks that the backup can be read and fits. Its user can't write, so the servers stay open to clients. */
         CHECK,
         /** It checks, and then copies the keys. */
-        COPY
+        COPY,
+        /** It copies the latest data of a journal, and then replays each new file. */
+        FOLLOW
     }
 
     /** Copy and follow another server. */

@@ -9,12 +9,14 @@ public enum MoverUser {
      * Takes snapshots, and reads the limits that a backup must fit. It can't write. Without {@code replconf}, a snapshot would go through the
      * server's disk.
      */
-    BACKUP("backup", "resetkeys resetchannels -@all +psync +replconf +info +cluster|nodes +config|get +module|list"),
+    BACKUP("backup", MoverUser.READ),
     /** Replaces all keys of a cluster with those of files. Append-only files are replayed like an import. See also {@link #REFILL_RIGHTS}. */
     RESTORE("restore", MoverUser.REPLAY + " +bgrewriteaof"),
 
     /** Repeats the writes of another server, and asks which of that server's commands the cluster's clients may run. */
-    IMPORT("import", MoverUser.REPLAY + " +acl|dryrun");
+    IMPORT("import", MoverUser.REPLAY + " +acl|dryrun"),
+    /** Follows the replication streams. A server that is closed to clients lacks it, so no journal gets half-restored data. */
+    JOURNAL("journal", MoverUser.READ);
 
     /**
      * The rights of {@link #RESTORE} on a server that may hold live keys of other slots. It can't flush, and can read only the keys in which it
@@ -25,6 +27,9 @@ public enum MoverUser {
                     + " +config|set +module|list +function|load +client|no-evict"
                     + " (~{*}mover-scratch:* -@all +@hash +@set +@sortedset +@list +@stream +setrange +pexpire +pexpireat +persist +unlink)"
                     + " (~{*}mover-scratch:* %W~* -@all +renamenx)";
+
+    private static final String READ =
+            "resetkeys resetchannels -@all +psync +replconf +info +cluster|nodes +config|get +module|list";
 
     private static final String REPLAY =
             "resetkeys resetchannels ~* -@all +@write +dump +pexpiretime +scan +pfcount +select +wait +info +ping"
@@ -43,7 +48,7 @@ public enum MoverUser {
         return InternalUsers.OPERATOR + "-" + purpose;
     }
 
-    /** Returns {@code backup}, {@code restore} or {@code import}. */
+    /** Returns {@code backup}, {@code restore}, {@code import} or {@code journal}. */
     public String purpose() {
         return purpose;
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param checked a digest of the backup and the servers for which the check has passed
  * @param failures how many movers have failed in the present state
  * @param attempt the mover that is to replace the data. It starts before the cluster is closed.
- * @param newest the backup that the check has found, if the request asks for the newest. A later one would not have been checked.
+ * @param newest the backup that the check has found, if the request asks for the newest or for a time. A later one would not have been checked.
  */
 public record RestoreRequest(
         String text,
@@ -36,7 +36,7 @@ public record RestoreRequest(
             int failures) {
         this(text, state, message, latest, undoBackup, checked, failures, new Attempt(0, "", false), Optional.empty());
     }
-    /** The annotation of a ValkeyCluster that asks for the restore. Its value is {@code BACKUP CLUSTER-UID TIME}. */
+    /** The annotation of a ValkeyCluster that asks for the restore. Its value is {@code BACKUP CLUSTER-UID TIME}. The name of a {@link JournalTime} may stand for the backup. */
     public static final String ANNOTATION = "valkey.gomomento.com/restore";
 
     /** Begins the name of a backup in the store of {@code spec.bootstrap.restore}. {@code source/@newest} is the newest there. */
@@ -74,6 +74,11 @@ public record RestoreRequest(
         return newest.orElseGet(() -> backupIn(text).substring(isFromSource() ? SOURCE.length() : 0));
     }
 
+    /** Returns how messages call what is restored. */
+    public String words() {
+        return RestoreNames.words(backup());
+    }
+
     /** True if the backup is in the store that the cluster was made from. */
     public boolean isFromSource() {
         return text.startsWith(SOURCE);
@@ -106,7 +111,7 @@ public record RestoreRequest(
 
     /** Returns a copy that restores the backup which the check has read, if the request has left the choice to it. */
     public RestoreRequest withFound(Optional<String> name) {
-        return backup().equals(Bootstrap.FromStore.NEWEST)
+        return RestoreNames.isLeftToMover(backup())
                 ? new RestoreRequest(text, state, message, latest, undoBackup, checked, failures, attempt, name)
                 : this;
     }

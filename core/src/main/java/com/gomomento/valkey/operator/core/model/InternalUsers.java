@@ -37,7 +37,8 @@ public final class InternalUsers {
             CLIENT_RIGHTS,
             OPERATOR + "-backup",
             OPERATOR + "-restore",
-            OPERATOR + "-import");
+            OPERATOR + "-import",
+            OPERATOR + "-journal");
 
     private InternalUsers() {}
 

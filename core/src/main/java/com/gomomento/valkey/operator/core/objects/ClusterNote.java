@@ -117,6 +117,9 @@ public record ClusterNote(
                 .map(asked -> switch (asked) {
                     case Bootstrap.FromBackup backup -> backup.name();
                     case Bootstrap.FromStore stored -> stored.store().location(stored.name());
+                    // A standby that is made again must not start from the volumes of one that was promoted.
+                    case Bootstrap.Standby(Bootstrap.FromStore stored, boolean promoted) ->
+                        stored.store().location(stored.name()) + (promoted ? "" : " follows");
                     case Bootstrap.FromFiles files -> files.store().location(String.join(",", files.files()));
                     case Bootstrap.Import running -> "@" + running.source().address();
                 })

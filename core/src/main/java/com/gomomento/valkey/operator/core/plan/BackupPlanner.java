@@ -2,13 +2,16 @@ package com.gomomento.valkey.operator.core.plan;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.BackupView;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.plan.backup.BackupRuns;
 import com.gomomento.valkey.operator.core.plan.backup.Expiry;
+import com.gomomento.valkey.operator.core.plan.backup.JournalRuns;
 import com.gomomento.valkey.operator.core.plan.backup.Movers;
 import com.gomomento.valkey.operator.core.plan.backup.StoreListing;
 import com.gomomento.valkey.operator.core.plan.backup.UndoBackup;
@@ -61,6 +64,8 @@ public final class BackupPlanner {
         // Most steps involve no mover, and need not analyze the members a second time.
         if (published.unfinishedFill().isPresent()
                 || view.hasWork()
+                || view.mover(MoverUser.JOURNAL).isPresent()
+                || declaration.backup().filter(BackupSpec::continuous).isPresent()
                 || ledger.lastGood()
                         .filter(spec -> UpgradeBackup.mayBeDue(published, spec))
                         .isPresent()
@@ -76,6 +81,7 @@ public final class BackupPlanner {
                             .map(spec -> Situation.of(declaration, spec, Situation.Basis.PODS, cluster)))
                     .ifPresent(situation -> {
                         actions.addAll(Movers.actions(situation));
+                        actions.addAll(JournalRuns.actions(situation));
                         UndoBackup.creation(situation).ifPresent(actions::add);
                         UpgradeBackup.creation(situation).ifPresent(actions::add);
                         actions.addAll(BackupRuns.actions(

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan;
 
 import com.gomomento.valkey.operator.core.plan.backup.FillRule;
+import com.gomomento.valkey.operator.core.plan.backup.ImportModeRule;
 import com.gomomento.valkey.operator.core.plan.backup.RestoreRequestRule;
 import com.gomomento.valkey.operator.core.plan.clients.AnnounceRule;
 import com.gomomento.valkey.operator.core.plan.clients.ConnectionRule;
@@ -108,6 +109,7 @@ final class Rules {
                     new ResizeRule(),
                     new SafeCopiesRule(),
                     new ClientBuffersRule(),
+                    new ImportModeRule(),
                     new ModulesRule(),
                     new UninheritedDirectivesRule()),
             new Group("Rolling updates and removals", new RollRule(), new RetireRule()),

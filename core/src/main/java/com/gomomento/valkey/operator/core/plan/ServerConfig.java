@@ -87,6 +87,9 @@ public final class ServerConfig {
     /** Directive: what a replica does if a command of its primary fails. */
     public static final String ON_FAILED_COMMAND = LoadDirectives.ON_FAILED_COMMAND;
 
+    /** Directive: keys expire only when a command says so, and none is evicted. Valkey 8.0 lacks it. */
+    public static final String IMPORT_MODE = "import-mode";
+
     private static final SortedMap<String, String> MANAGED = new TreeMap<>(Map.of(
             "port", Integer.toString(CLIENT_PORT),
             "cluster-port", Integer.toString(BUS_PORT),
@@ -134,7 +137,7 @@ public final class ServerConfig {
     private static final Set<String> SET_AT_RUN_TIME = Stream.of(
                     COPY_DEFAULTS.keySet(),
                     ClientLimits.NAMES,
-                    List.of(BUFFER_LIMIT, BACKLOG, PING_PERIOD, NodeTimeout.DIRECTIVE, ON_FAILED_COMMAND))
+                    List.of(BUFFER_LIMIT, BACKLOG, PING_PERIOD, NodeTimeout.DIRECTIVE, ON_FAILED_COMMAND, IMPORT_MODE))
             .flatMap(Collection::stream)
             .collect(Collectors.toUnmodifiableSet());
 
@@ -311,7 +314,7 @@ public final class ServerConfig {
         return Defaults.VALUES;
     }
 
-    /** True if the operator sets this directive by itself, at run time, for replication, a failover, the append-only file or its clients. */
+    /** True if the operator sets this directive by itself, at run time, for replication, a failover, the append-only file, a restore or its clients. */
     public static boolean isSetByOperator(String directive) {
         return SET_AT_RUN_TIME.contains(directive) || VolumeDirectives.AT_RUN_TIME.contains(directive);
     }

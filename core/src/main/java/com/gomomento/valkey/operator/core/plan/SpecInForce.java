@@ -208,8 +208,7 @@ public final class SpecInForce {
         return written.backup()
                 .map(BackupSpec::onShardLoss)
                 .filter(choice -> choice == BackupSpec.OnShardLoss.RESTORE || choice == BackupSpec.OnShardLoss.WAIT)
-                .flatMap(choice -> inForce.backup()
-                        .map(old -> new BackupSpec(old.store(), old.schedule(), old.retention(), choice, old.fault())))
+                .flatMap(choice -> inForce.backup().map(old -> old.withOnShardLoss(choice)))
                 .map(backup -> inForce.withBackup(Optional.of(backup)))
                 .orElse(inForce);
     }

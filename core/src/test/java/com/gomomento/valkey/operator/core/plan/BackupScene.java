@@ -51,7 +51,12 @@ final class BackupScene {
     Optional<Bootstrap> bootstrap = Optional.empty();
     MoverResources moverResources = MoverResources.NONE;
     Optional<BackupSpec> backupSpec = Optional.of(new BackupSpec(
-            STORE, Optional.empty(), BackupSpec.Retention.FOR_EVER, BackupSpec.OnShardLoss.EMPTY, Optional.empty()));
+            STORE,
+            Optional.empty(),
+            BackupSpec.Retention.FOR_EVER,
+            BackupSpec.OnShardLoss.EMPTY,
+            Optional.empty(),
+            false));
 
     /** The annotations of the ValkeyCluster. */
     final Map<String, String> annotations = new TreeMap<>();
@@ -108,7 +113,7 @@ final class BackupScene {
     }
 
     void ask(Optional<Schedule> schedule, BackupSpec.Retention retention, BackupSpec.OnShardLoss onLoss) {
-        backupSpec = Optional.of(new BackupSpec(STORE, schedule, retention, onLoss, Optional.empty()));
+        backupSpec = Optional.of(new BackupSpec(STORE, schedule, retention, onLoss, Optional.empty(), false));
     }
 
     /** Lets the API server refuse an action for the time being. */
@@ -271,6 +276,8 @@ final class BackupScene {
                         false,
                         MoverReport.of(MoverReport.Stage.STARTING, "")));
             case BackupAction.Stop stop -> movers.remove(stop.mover());
+            case BackupAction.KeepFrom(Mover mover, Instant time) ->
+                movers.set(movers.indexOf(mover), mover.keeping(Optional.of(time)));
             case BackupAction.CutOver(Mover mover, boolean asked) ->
                 movers.set(
                         movers.indexOf(mover),

@@ -138,8 +138,13 @@ class BackupTest {
                     .desiredNodes(1)
                     .slotsAssigned(SlotSet.COUNT)
                     .version(active.version())
-                    .backup(Optional.of(
-                            new BackupSummary(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(loss))))
+                    .backup(Optional.of(new BackupSummary(
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.of(loss),
+                            Optional.empty(),
+                            Optional.empty())))
                     .build());
             for (int hours = 1 + random.nextInt(5); hours < 24; hours += 1 + random.nextInt(4)) {
                 Instant at = Scene.NOW.minus(Duration.ofHours(hours));

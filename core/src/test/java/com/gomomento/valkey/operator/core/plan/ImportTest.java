@@ -29,7 +29,10 @@ class ImportTest {
     @Test
     void anImportThatFollowsShowsItsLagAndKeepsTheClusterClosed() {
         world.report(new MoverReport(
-                MoverReport.Stage.FOLLOWING, "", new MoverReport.Progress(7, 100, 0, 512, 0, Optional.empty()), false));
+                MoverReport.Stage.FOLLOWING,
+                "",
+                new MoverReport.Progress(7, 100, 0, 512, 0, Optional.empty(), 0),
+                false));
 
         ClusterStatus status = world.steps(2).status();
 

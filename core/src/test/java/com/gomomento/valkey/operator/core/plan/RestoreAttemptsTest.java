@@ -85,7 +85,7 @@ class RestoreAttemptsTest {
 
     @Test
     void theStatusShowsTheProgressEverySecond() {
-        MoverReport.Progress counts = new MoverReport.Progress(7, 45, 100, 0, 0, Optional.empty());
+        MoverReport.Progress counts = new MoverReport.Progress(7, 45, 100, 0, 0, Optional.empty(), 0);
         world.report(new MoverReport(MoverReport.Stage.COPYING, "", counts, false));
 
         Plan plan = world.step();
@@ -103,7 +103,7 @@ class RestoreAttemptsTest {
         world.report(new MoverReport(
                 MoverReport.Stage.COMPLETED,
                 "3 keys had expired",
-                new MoverReport.Progress(7, 100, 100, 0, 0, Optional.empty()),
+                new MoverReport.Progress(7, 100, 100, 0, 0, Optional.empty(), 0),
                 false));
 
         Plan plan = world.step();

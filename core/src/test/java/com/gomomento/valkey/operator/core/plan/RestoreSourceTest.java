@@ -62,7 +62,12 @@ class RestoreSourceTest {
         newest.note = ClusterNote.parse("name=cache uid=uid-1 served=false");
 
         newest.report(new MoverReport(
-                MoverReport.Stage.COMPLETED, "", MoverReport.Progress.NONE, false, Optional.of("monday")));
+                MoverReport.Stage.COMPLETED,
+                "",
+                MoverReport.Progress.NONE,
+                false,
+                Optional.of("monday"),
+                Optional.empty()));
         newest.steps(3);
 
         assertThat(newest.fill().backup()).contains("monday");

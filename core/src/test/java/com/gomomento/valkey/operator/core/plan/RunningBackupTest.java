@@ -35,8 +35,8 @@ class RunningBackupTest {
         "COPYING, 3145728, 0, 3 MiB copied"
     })
     void progressIsAPercentageIfTheSizeIsKnown(MoverReport.Stage stage, long bytes, long total, String message) {
-        world.report(
-                new MoverReport(stage, "", new MoverReport.Progress(0, bytes, total, 0, 0, Optional.empty()), false));
+        world.report(new MoverReport(
+                stage, "", new MoverReport.Progress(0, bytes, total, 0, 0, Optional.empty(), 0), false));
 
         world.step();
 
@@ -60,7 +60,7 @@ class RunningBackupTest {
         world.report(new MoverReport(
                 MoverReport.Stage.COMPLETED,
                 "",
-                new MoverReport.Progress(12, 3400, 0, 0, 0, Optional.of(taken.plusMillis(300))),
+                new MoverReport.Progress(12, 3400, 0, 0, 0, Optional.of(taken.plusMillis(300)), 0),
                 false));
 
         world.steps(2);

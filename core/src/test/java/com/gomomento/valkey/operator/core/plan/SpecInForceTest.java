@@ -155,7 +155,8 @@ class SpecInForceTest {
     }
 
     private static Optional<BackupSpec> backup(OnShardLoss choice, BackupSpec.Retention retention) {
-        return Optional.of(new BackupSpec(Backups.VOLUME, Optional.empty(), retention, choice, Optional.empty()));
+        return Optional.of(
+                new BackupSpec(Backups.VOLUME, Optional.empty(), retention, choice, Optional.empty(), false));
     }
 
     @Test

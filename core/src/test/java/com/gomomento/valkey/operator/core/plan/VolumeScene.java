@@ -149,7 +149,7 @@ final class VolumeScene {
 
     void onShardLoss(BackupSpec.OnShardLoss choice) {
         backup = Optional.of(new BackupSpec(
-                BackupScene.STORE, Optional.empty(), BackupSpec.Retention.FOR_EVER, choice, Optional.empty()));
+                BackupScene.STORE, Optional.empty(), BackupSpec.Retention.FOR_EVER, choice, Optional.empty(), false));
     }
 
     /** The status says that a mover fills the shard of this primary from a backup. */

@@ -103,8 +103,13 @@ abstract class RestingCluster implements KubernetesPort, ValkeyPort {
 
     private ClusterStatus withBackup(ClusterStatus status) {
         return status.with()
-                .backup(nextBackup.map(
-                        _ -> new BackupSummary(Optional.empty(), Optional.empty(), nextBackup, Optional.empty())))
+                .backup(nextBackup.map(_ -> new BackupSummary(
+                        Optional.empty(),
+                        Optional.empty(),
+                        nextBackup,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty())))
                 .build();
     }
 

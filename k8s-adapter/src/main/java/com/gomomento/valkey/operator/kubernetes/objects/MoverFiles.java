@@ -46,6 +46,7 @@ final class MoverFiles {
             case MoverTask.Delete(Store store, Backup backup) -> ofBackup(store, backup);
             case MoverTask.Restore restore -> ofRestore(restore);
             case MoverTask.Import(Bootstrap.Source source) -> ofImport(source);
+            case MoverTask.Journal journal -> ofJournal(journal);
         }
     }
 
@@ -88,6 +89,17 @@ final class MoverFiles {
         json.put("mayWrite", take.mayWrite());
     }
 
+    private void ofJournal(MoverTask.Journal journal) {
+        json.put("store", store(journal.store(), false));
+        json.put("provenance", new TreeMap<>(journal.provenance().fields()));
+        json.put("mayWrite", journal.mayWrite());
+        json.put(
+                "closedSlots",
+                journal.closed().isEmpty() ? "" : journal.closed().toString());
+        json.put("keepFromFile", DIR + "task/" + MoverPod.KEEP_FROM_FILE);
+        journal.lastEmptied().ifPresent(time -> json.put("lastEmptied", time.toString()));
+    }
+
     private void ofBackup(Store store, Backup backup) {
         json.put("store", store(store, false));
         json.put("backup", Map.of("name", backup.name(), "id", backup.uid()));
@@ -102,6 +114,10 @@ final class MoverFiles {
             json.put("backup", backup);
         } else {
             json.put("files", restore.files());
+        }
+        if (restore.extent() == MoverTask.Extent.FOLLOW) {
+            json.put("cutOverFile", DIR + "task/" + MoverPod.CUT_OVER_FILE);
+            json.put("formedAt", owner.formedAt().orElseThrow().toString());
         }
         if (restore.checked()) {
             json.put("checked", true);

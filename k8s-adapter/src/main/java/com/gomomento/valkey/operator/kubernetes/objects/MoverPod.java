@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.TolerationBuilder;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,10 +40,14 @@ public final class MoverPod {
     /** Annotation: {@code true} once the user asks for the cut-over. The kubelet shows it to the mover as a file. */
     public static final String CUT_OVER = Markers.PREFIX + "cut-over";
 
+    /** Annotation: the time before which the mover of a journal may delete files. It gets that as a file, too. */
+    public static final String KEEP_FROM = Markers.PREFIX + "keep-from";
+
     /** Label: the cluster's name. The usual label is left out, because many selectors take every pod with it for a server. */
     static final String MOVER_OF = Markers.PREFIX + "mover-of";
 
     static final String CUT_OVER_FILE = "cut-over";
+    static final String KEEP_FROM_FILE = "keep-from";
     static final String TOKEN = Markers.PREFIX + "token";
     static final String SOURCES = Markers.PREFIX + "sources";
     private static final String TASK = Markers.PREFIX + "task";
@@ -86,7 +91,10 @@ public final class MoverPod {
         MoverFiles files = new MoverFiles(owner, task);
         files.mount(PodParts.volume("tmp").withNewEmptyDir().endEmptyDir(), false);
         DownwardAPIVolumeSource taskFiles = new DownwardAPIVolumeSourceBuilder()
-                .withItems(PodParts.annotationFile("task.json", TASK), PodParts.annotationFile(CUT_OVER_FILE, CUT_OVER))
+                .withItems(
+                        PodParts.annotationFile("task.json", TASK),
+                        PodParts.annotationFile(CUT_OVER_FILE, CUT_OVER),
+                        PodParts.annotationFile(KEEP_FROM_FILE, KEEP_FROM))
                 .build();
         String folder = files.mount(PodParts.volume("task").withDownwardAPI(taskFiles), true);
 
@@ -109,12 +117,18 @@ public final class MoverPod {
 
         Map<String, String> notes = new TreeMap<>(owner.moverAnnotations());
         notes.keySet().removeAll(owner.podAnnotations().keySet());
-        notes.putAll(Map.of(TASK, files.task(), TOKEN, task.token(), SOURCES, sources(task), KEEP_NODE, "true"));
+        notes.putAll(Map.of(TASK, files.task(), TOKEN, task.token(), SOURCES, sources(task)));
+        MoverTask.Action action = task.job().action();
+        // These two never end, and another mover goes on where they were.
+        boolean lasts = action == MoverTask.Action.JOURNAL || action == MoverTask.Action.STANDBY;
+        notes.put(lasts ? PodTemplate.SAFE_TO_EVICT : KEEP_NODE, "true");
         // Admission may forbid a later write to this pod.
-        boolean cutOver = user == MoverUser.IMPORT
-                && owner.bootstrap().orElse(null) instanceof Bootstrap.Import asked
-                && asked.cutOver();
+        boolean cutOver = (action == MoverTask.Action.IMPORT || action == MoverTask.Action.STANDBY)
+                && owner.bootstrap().filter(Bootstrap::isToCutOver).isPresent();
         notes.put(CUT_OVER, Boolean.toString(cutOver));
+        if (task.job() instanceof MoverTask.Journal journal) {
+            notes.put(KEEP_FROM, journal.keepFrom().map(Instant::toString).orElse(""));
+        }
         return around(spec, owner, Names.mover(owner.key(), user), user.purpose(), notes);
     }
 
@@ -183,6 +197,7 @@ public final class MoverPod {
             case MoverTask.Take take -> Optional.of(take.store());
             case MoverTask.Delete delete -> Optional.of(delete.store());
             case MoverTask.Restore restore -> Optional.of(restore.store());
+            case MoverTask.Journal journal -> Optional.of(journal.store());
             case MoverTask.Import _ -> Optional.empty();
         };
     }

@@ -1,8 +1,10 @@
 package com.gomomento.valkey.operator.kubernetes.objects;
 
+import com.gomomento.valkey.operator.core.backup.JournalTimes;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.backup.Span;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
@@ -14,6 +16,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,7 +56,11 @@ public final class MoverReader {
                             metadata.time("creationTimestamp").orElse(Instant.EPOCH),
                             metadata.time("deletionTimestamp"),
                             "true".equals(notes.get(MoverPod.CUT_OVER)),
-                            state(pod.at("status"))));
+                            state(pod.at("status")),
+                            false,
+                            Optional.ofNullable(notes.get(MoverPod.KEEP_FROM))
+                                    .filter(time -> !time.isEmpty())
+                                    .map(Instant::parse)));
         } catch (IllegalArgumentException | DateTimeException e) {
             return Optional.empty();
         }
@@ -79,12 +86,26 @@ public final class MoverReader {
                                     line.text("takenAt")
                                             .map(time -> OffsetDateTime.parse(time)
                                                     .toInstant()
-                                                    .truncatedTo(ChronoUnit.SECONDS))),
+                                                    .truncatedTo(ChronoUnit.SECONDS)),
+                                    line.number("lagSeconds").orElse(0L)),
                             line.flag("clean"),
-                            line.text("backup").map(MoverReader::clipped)));
+                            line.text("backup").map(MoverReader::clipped),
+                            times(line.at("journal"))));
         } catch (DateTimeException e) {
             return Optional.empty();
         }
+    }
+
+    private static Optional<JournalTimes> times(KubeObject journal) {
+        List<Span> gaps = journal.objects("gaps").stream()
+                .flatMap(gap -> span(gap).stream())
+                .toList();
+        return span(journal).flatMap(all -> new JournalTimes(all, gaps).inWholeSeconds());
+    }
+
+    private static Optional<Span> span(KubeObject span) {
+        return span.text("from")
+                .flatMap(from -> span.text("until").map(until -> new Span(Instant.parse(from), Instant.parse(until))));
     }
 
     private static MoverReport state(KubeObject status) {

@@ -55,6 +55,8 @@ public final class PodTemplate {
 
     static final VolumeMount TLS_MOUNT = PodParts.readOnly("tls", TlsFiles.DIR);
 
+    static final String SAFE_TO_EVICT = "cluster-autoscaler.kubernetes.io/safe-to-evict";
+
     private PodTemplate() {}
 
     static Pod pod(ClusterDeclaration owner, CreateMember member) {
@@ -105,7 +107,7 @@ public final class PodTemplate {
         Sidecars.optOut(owner, labels, annotations);
         // Without it, the cluster autoscaler never removes the Kubernetes node. It still asks the budget before an
         // eviction.
-        annotations.putIfAbsent("cluster-autoscaler.kubernetes.io/safe-to-evict", "true");
+        annotations.putIfAbsent(SAFE_TO_EVICT, "true");
         ObjectMetaBuilder metadata = OwnedObjects.ownedBy(owner, Names.member(key, member.name()))
                 .withLabels(labels)
                 .withAnnotations(annotations);

@@ -5,14 +5,18 @@ import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.JournalStatus;
+import com.gomomento.valkey.operator.core.backup.JournalTimes;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
+import com.gomomento.valkey.operator.core.backup.Span;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -57,8 +61,25 @@ final class BackupDecoder {
                         backup.time("lastSuccess"),
                         backup.text("lastBackup"),
                         backup.time("next"),
-                        backup.time("lastLoss")))
+                        backup.time("lastLoss"),
+                        backup.time("lastEmptied"),
+                        journal(backup.object("continuous"))))
                 : Optional.empty();
+    }
+
+    private static Optional<JournalStatus> journal(Fields journal) {
+        List<Span> gaps = journal.objects("gaps").stream()
+                .flatMap(gap -> span(gap).stream())
+                .toList();
+        return journal.text("location")
+                .map(location -> new JournalStatus(
+                        location,
+                        span(journal).map(all -> new JournalTimes(all, gaps)),
+                        journal.text("message").orElse("")));
+    }
+
+    private static Optional<Span> span(Fields span) {
+        return span.time("from").flatMap(from -> span.time("until").map(until -> new Span(from, until)));
     }
 
     static Optional<Fill> fill(Fields status) {
@@ -91,7 +112,8 @@ final class BackupDecoder {
                         count(fill, "totalBytes"),
                         count(fill, "lagBytes"),
                         count(fill, "crossSlotCommands"),
-                        fill.time("takenAt")),
+                        fill.time("takenAt").or(() -> fill.time("reached")),
+                        count(fill, "lagSeconds")),
                 fill.has("inPlace") ? Optional.of(inPlace(fill.object("inPlace"))) : Optional.empty());
     }
 

@@ -4,6 +4,8 @@ import com.gomomento.valkey.operator.core.backup.Ancestry;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.JournalStatus;
+import com.gomomento.valkey.operator.core.backup.JournalTimes;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
@@ -114,6 +116,29 @@ public final class BackupEncoder {
         put(json, "lastBackup", summary.lastBackup());
         put(json, "next", summary.next().map(Instant::toString));
         put(json, "lastLoss", summary.lastLoss().map(Instant::toString));
+        put(json, "lastEmptied", summary.lastEmptied().map(Instant::toString));
+        put(json, "continuous", summary.continuous().map(BackupEncoder::journal));
+        return json;
+    }
+
+    private static Map<String, Object> journal(JournalStatus journal) {
+        Map<String, Object> json = new TreeMap<>(Map.of("location", journal.location()));
+        put(json, "from", journal.times().map(times -> times.all().from().toString()));
+        put(json, "until", journal.until().map(Instant::toString));
+        put(
+                json,
+                "gaps",
+                journal.times()
+                        .map(JournalTimes::gaps)
+                        .filter(gaps -> !gaps.isEmpty())
+                        .map(gaps -> gaps.stream()
+                                .map(gap -> Map.of(
+                                        "from",
+                                        gap.from().toString(),
+                                        "until",
+                                        gap.until().toString()))
+                                .toList()));
+        put(json, "message", text(journal.message()));
         return json;
     }
 
@@ -130,7 +155,10 @@ public final class BackupEncoder {
                 counts.bytes()));
         put(json, "message", text(fill.message()));
         put(json, "backup", fill.backup());
-        put(json, "takenAt", counts.takenAt().map(Instant::toString));
+        Optional<String> time = counts.takenAt().map(Instant::toString);
+        put(json, "takenAt", fill.replaysJournal() ? Optional.empty() : time);
+        put(json, "reached", fill.replaysJournal() ? time : Optional.empty());
+        put(json, "lagSeconds", positive(counts.lagSeconds()));
         put(json, "slots", fill.lost().map(lost -> lost.slots().toString()));
         put(
                 json,

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.kubernetes.resource;
 
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.backup.MoverResources;
 import com.gomomento.valkey.operator.core.backup.Schedule;
 import com.gomomento.valkey.operator.core.backup.Store;
@@ -55,12 +56,19 @@ final class BackupFields {
         Optional<Schedule> schedule = unlessUnreadable(() -> cron.map(text -> CronSchedule.of(text, timeZone)), faults);
         Optional<BackupSpec.Retention> kept = unlessUnreadable(
                 () -> Optional.of(new BackupSpec.Retention(count, maxAge.map(BackupFields::age))), faults);
+        Store store = store(backup);
+        boolean continuous = backup.flag("continuous");
+        if (continuous && (cron.isEmpty() || !(store.place() instanceof Store.S3))) {
+            faults.add("spec.backup.continuous is true, which is allowed only with store.s3 and a schedule");
+            continuous = false;
+        }
         return Optional.of(new BackupSpec(
-                store(backup),
+                store,
                 suspended ? Optional.empty() : schedule,
                 kept.orElse(BackupSpec.Retention.FOR_EVER),
                 backup.word("onShardLoss", ON_SHARD_LOSS).orElse(BackupSpec.OnShardLoss.DEFAULT),
-                faults.stream().reduce((first, second) -> first + "; " + second)));
+                faults.stream().reduce((first, second) -> first + "; " + second),
+                continuous));
     }
 
     private static <T> Optional<T> unlessUnreadable(Supplier<Optional<T>> reader, List<String> faults) {
@@ -138,12 +146,40 @@ final class BackupFields {
         if (backupRef.isPresent()) {
             return new Bootstrap.FromBackup(backupRef.get(), restore.text("serviceAccountName"));
         }
+        boolean ofJournal = restore.has("time")
+                || restore.flag("follow")
+                || (restore.has("follow") && name.isEmpty() && files.isEmpty())
+                || name.filter(folder -> folder.startsWith(JournalTime.FOLDER)).isPresent();
+        if (ofJournal && store.isPresent()) {
+            return ofJournal(restore, store.get(), name);
+        }
         Check.that(
                 store.isPresent() && (name.isPresent() || !files.isEmpty()),
-                "spec.bootstrap.restore names no data; allowed are backupRef, and store with name, newest or files");
+                "spec.bootstrap.restore names no data; allowed are backupRef, and store with name, newest, files, time or follow");
         return name.isPresent()
                 ? new Bootstrap.FromStore(store.orElseThrow(), name.get())
                 : new Bootstrap.FromFiles(store.orElseThrow(), files);
+    }
+
+    private static Bootstrap ofJournal(Fields restore, Store store, Optional<String> folder) {
+        String text = restore.text("time").orElse(JournalTime.LATEST);
+        JournalTime time = JournalTime.written(text)
+                .orElseThrow(() -> new UnreadableFieldException(
+                        "spec.bootstrap.restore.time is '" + text + "', " + JournalTime.ALLOWED));
+        Check.that(
+                folder.stream().allMatch(name -> name.matches(JournalTime.FOLDER + "[A-Za-z0-9-]{1,64}")),
+                "spec.bootstrap.restore.name is '" + folder.orElse("")
+                        + "', allowed with time or follow is only the folder of a journal, such as journal_UID");
+        Check.that(
+                !restore.flag("follow") || time.time().isEmpty(),
+                "spec.bootstrap.restore.time is '" + text + "', allowed with follow is only Latest");
+        Bootstrap.FromStore source = new Bootstrap.FromStore(
+                store,
+                time.in(folder.map(name -> name.substring(JournalTime.FOLDER.length())))
+                        .name());
+        return restore.has("follow") && time.time().isEmpty()
+                ? new Bootstrap.Standby(source, !restore.flag("follow"))
+                : source;
     }
 
     private static Bootstrap.Source source(Fields from) {

@@ -21,6 +21,7 @@ import com.gomomento.valkey.operator.kubernetes.objects.MoverPod;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.PodSizes;
 import com.gomomento.valkey.operator.kubernetes.resource.BackupEncoder;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,15 +59,17 @@ public final class BackupWriter implements BackupPort {
                         Names.mover(key, mover.user()),
                         mover.uid(),
                         force ? Map.of("gracePeriodSeconds", 0) : Map.of());
-            case BackupAction.CutOver(Mover mover, boolean asked) -> cutOver(key, mover, asked);
+            case BackupAction.CutOver(Mover mover, boolean asked) ->
+                tell(key, mover, MoverPod.CUT_OVER, Boolean.toString(asked));
+            case BackupAction.KeepFrom(Mover mover, Instant time) ->
+                tell(key, mover, MoverPod.KEEP_FROM, time.toString());
         };
     }
 
-    /** A mover that can't be told is replaced. Its successor begins the import anew, and has the annotation from its start. */
-    private ActionResult cutOver(ClusterKey key, Mover mover, boolean asked) {
+    /** A mover that can't be told is replaced. Its successor has the annotation from its start. */
+    private ActionResult tell(ClusterKey key, Mover mover, String annotation, String value) {
         ObjectName name = Names.mover(key, mover.user());
-        Map<String, Object> metadata =
-                Map.of("uid", mover.uid(), "annotations", Map.of(MoverPod.CUT_OVER, Boolean.toString(asked)));
+        Map<String, Object> metadata = Map.of("uid", mover.uid(), "annotations", Map.of(annotation, value));
         ActionResult result = writer.merge(ResourceKind.MOVER, name, "", metadata, Map.of());
         return result instanceof ActionResult.Rejected(String reason) && AdmissionRefusal.is(reason)
                 ? writer.delete(ResourceKind.MOVER, name, mover.uid(), Map.of())
@@ -134,7 +137,7 @@ public final class BackupWriter implements BackupPort {
         Optional<Backup> subject = switch (task.job()) {
             case MoverTask.Take take -> Optional.of(take.backup());
             case MoverTask.Delete delete -> Optional.of(delete.backup());
-            case MoverTask.Restore _, MoverTask.Import _ -> Optional.empty();
+            case MoverTask.Restore _, MoverTask.Import _, MoverTask.Journal _ -> Optional.empty();
         };
         if (subject.isPresent()) {
             ObjectName name = name(owner.key(), subject.get());

@@ -101,7 +101,9 @@ class SchemaTest {
                     Optional.of(Instant.EPOCH),
                     Optional.of("nightly"),
                     Optional.of(Instant.EPOCH),
-                    Optional.of(Instant.EPOCH))))
+                    Optional.of(Instant.EPOCH),
+                    Optional.empty(),
+                    Optional.empty())))
             .certificate(Optional.of(new Validity(Instant.EPOCH, Instant.EPOCH.plusSeconds(1))))
             .config(Optional.of(new AppliedConfig(
                     new SharedConfig(
@@ -148,7 +150,7 @@ class SchemaTest {
                 "restoring",
                 Optional.of("nightly"),
                 new Fill.Attempt(2, "abc", 1, Optional.of(Instant.EPOCH)),
-                new MoverReport.Progress(1, 2, 3, 4, 5, Optional.of(Instant.EPOCH)),
+                new MoverReport.Progress(1, 2, 3, 4, 5, Optional.of(Instant.EPOCH), 0),
                 Optional.of(new Fill.InPlace(
                         new Store(new Store.Volume("backups"), Optional.of("mover")),
                         Optional.of("uid"),

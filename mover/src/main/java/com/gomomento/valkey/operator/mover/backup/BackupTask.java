@@ -52,7 +52,9 @@ public record BackupTask(Task task, Progress progress) {
             return run.adopt(earlier.get());
         }
         if (!task.mayWrite()) {
-            task.provenance().ifPresent(writer -> StoredBackups.requireOwnFolder(task, writer, store));
+            task.provenance()
+                    .ifPresent(writer -> StoredBackups.requireOwnFolder(
+                            task.backup().orElseThrow().name(), task.cluster(), writer, store));
         }
         Map<Cluster.Shard, SlotSet> slots = slots(task.cluster());
         progress.clean(false);

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.mover.rdb.RdbReader;
 import com.gomomento.valkey.operator.mover.sink.Primary;
 import com.gomomento.valkey.operator.mover.sink.Target;
 import com.gomomento.valkey.operator.mover.task.Cluster;
+import com.gomomento.valkey.operator.mover.task.Deadline;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Refusal;

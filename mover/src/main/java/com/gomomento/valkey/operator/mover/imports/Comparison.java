@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.mover.imports;
 
 import com.gomomento.valkey.operator.core.model.InternalUsers;
+import com.gomomento.valkey.operator.mover.task.Deadline;
 import com.gomomento.valkey.operator.mover.task.Workers;
 import com.gomomento.valkey.operator.mover.wire.Info;
 import com.gomomento.valkey.operator.mover.wire.Reply;

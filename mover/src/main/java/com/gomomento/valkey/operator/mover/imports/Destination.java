@@ -4,10 +4,12 @@ import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
 import static com.gomomento.valkey.operator.valkey.protocol.RespWriter.words;
 
 import com.gomomento.valkey.operator.core.model.ClusterMode;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.sink.Primary;
 import com.gomomento.valkey.operator.mover.sink.Servers;
 import com.gomomento.valkey.operator.mover.sink.Target;
 import com.gomomento.valkey.operator.mover.task.Cluster;
+import com.gomomento.valkey.operator.mover.task.Deadline;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.wire.Connection;
@@ -73,16 +75,21 @@ final class Destination implements AutoCloseable {
     private Optional<Long> expiredBefore = Optional.empty();
     private boolean mayBeInImportMode = true;
 
-    private Destination(Cluster cluster, List<Server> servers) {
+    private Destination(Cluster cluster, List<Server> servers, SlotSet slots) {
         this.cluster = cluster;
         this.servers = servers;
         this.primaries = servers.stream().filter(Server::isPrimary).toList();
         this.withImportMode = servers.stream().filter(Server::hasImportMode).toList();
-        this.target = Target.open(cluster);
+        this.target = Target.open(cluster, slots);
     }
 
     /** Logs in everywhere, and ends the connections of earlier movers. */
     static Destination open(Cluster cluster) {
+        return open(cluster, SlotSet.ALL);
+    }
+
+    /** The same for the shards that have these slots. */
+    static Destination open(Cluster cluster, SlotSet slots) {
         List<Server> servers = new ArrayList<>();
         try {
             for (Cluster.Shard shard : cluster.shards()) {
@@ -92,7 +99,7 @@ final class Destination implements AutoCloseable {
                         .forEach(node -> servers.add(new Server(node, Servers.logIn(cluster, node), primary, false)));
             }
             servers.forEach(server -> server.call("CLIENT", "KILL", "USER", cluster.username(), "SKIPME", "yes"));
-            return new Destination(cluster, servers);
+            return new Destination(cluster, servers, slots);
         } catch (RuntimeException e) {
             servers.forEach(server -> server.connection().close());
             throw e;
@@ -199,6 +206,16 @@ final class Destination implements AutoCloseable {
         expiredBefore = Optional.of(expired());
     }
 
+    /** Lets {@link #check} pass over the evictions from before {@link #enterImportMode}. */
+    void allowEarlierEvictions() {
+        target.allowEvictions(_ -> 100);
+    }
+
+    /** Makes {@link #close} leave the servers in import mode. */
+    synchronized void keepImportMode() {
+        mayBeInImportMode = false;
+    }
+
     /** Replicas are included, since one may have been a primary when an earlier mover was killed. */
     synchronized void leaveImportMode() {
         expiredBefore = Optional.empty();
@@ -236,10 +253,7 @@ final class Destination implements AutoCloseable {
 
     private long expired() {
         return primaries.stream()
-                .mapToLong(server -> server.read(() -> {
-                    Info stats = server.info("stats");
-                    return stats.number("expired_keys") + stats.number("expired_fields", 0);
-                }))
+                .mapToLong(server -> server.read(() -> server.info("stats").droppedKeys()))
                 .sum();
     }
 

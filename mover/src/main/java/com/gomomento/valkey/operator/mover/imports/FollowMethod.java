@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.mover.imports;
 import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
 
 import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
+import com.gomomento.valkey.operator.mover.task.Deadline;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Workers;
 import com.gomomento.valkey.operator.mover.wire.Info;

@@ -2,10 +2,9 @@ package com.gomomento.valkey.operator.mover.imports;
 
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Source;
+import com.gomomento.valkey.operator.mover.task.Task;
 import com.gomomento.valkey.operator.mover.task.Workers;
 import com.gomomento.valkey.operator.mover.wire.Info;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,13 +26,7 @@ record ImportContext(
     }
 
     boolean isCutOverAsked() {
-        try {
-            return source.cutOverFile().isPresent()
-                    && Files.readString(source.cutOverFile().get()).strip().equals("true");
-        } catch (IOException e) {
-            // The kubelet has not written it yet, or is replacing it.
-            return false;
-        }
+        return Task.annotation(source.cutOverFile()).equals("true");
     }
 
     Duration pause() {

@@ -48,6 +48,10 @@ final class Replayer {
         this.acrossSlots = new CrossSlotCommands(target);
     }
 
+    int database() {
+        return database;
+    }
+
     /** Sends the command to the target, and returns true if it was a write. */
     boolean replay(Command sent) throws IOException {
         Command command = names.restore(sent);
@@ -187,9 +191,8 @@ final class Replayer {
             }
             case "FLUSH" -> target.flushFunctions();
             case "DELETE" -> {
-                for (int slot : oneSlotOfEachPrimary(SlotSet.ALL)) {
-                    if (target.ask(slot, 0, command.words()) instanceof Reply.Rejected(String line)
-                            && !line.contains("not found")) {
+                for (Reply reply : target.askAll(command.words())) {
+                    if (reply instanceof Reply.Rejected(String line) && !line.contains("not found")) {
                         throw new Failure("the cluster rejected FUNCTION DELETE: " + line);
                     }
                 }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.mover.imports;
 
 import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
 
+import com.gomomento.valkey.operator.mover.task.Deadline;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.task.Workers;

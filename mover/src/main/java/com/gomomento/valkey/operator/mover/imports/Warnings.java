@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.imports;
 
+import com.gomomento.valkey.operator.mover.task.Deadline;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,8 @@ package com.gomomento.valkey.operator.mover.journal;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
+import com.gomomento.valkey.operator.core.backup.Span;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.task.Fields;
 import com.gomomento.valkey.operator.mover.task.Refusal;
@@ -21,12 +23,17 @@ import tools.jackson.databind.node.ObjectNode;
  * alone, and a new mover goes on from the last one.
  *
  * @param number one more than that of the file before
+ * @param writtenAt the time of the round before it was written
+ * @param writer empty only in {@link #NONE}
  * @param from the first time that can be restored; empty until there is a point
  * @param tracks as they are after this file's chunks
  * @param points the last point of the file before, and those since
  */
 record JournalFile(
         long number,
+        Instant writtenAt,
+        Optional<Writer> writer,
+        List<Loss> losses,
         Optional<Instant> from,
         List<Span> gaps,
         List<Track> tracks,
@@ -40,7 +47,16 @@ record JournalFile(
     private static final int LONGEST_HEADER = 64 << 20;
 
     /** The state before the first file. */
-    static final JournalFile NONE = new JournalFile(0, Optional.empty(), List.of(), List.of(), List.of(), List.of());
+    static final JournalFile NONE = new JournalFile(
+            0,
+            Instant.EPOCH,
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of());
 
     /** A file that a later release has written. It must not count as damaged, because a mover would then write on behind it. */
     static final class LaterFormat extends Refusal {
@@ -74,13 +90,28 @@ record JournalFile(
     }
 
     private ObjectNode header() {
-        ObjectNode root = Fields.JSON.createObjectNode().put("format", FORMAT).put("number", number);
+        ObjectNode root = Fields.JSON
+                .createObjectNode()
+                .put("format", FORMAT)
+                .put("number", number)
+                .put("writtenAt", writtenAt.toString());
+        Writer cluster = writer.orElseThrow();
+        root.put("cluster", cluster.cluster()).put("mode", cluster.mode().word());
+        root.set("provenance", Fields.JSON.valueToTree(cluster.provenance().fields()));
+        for (Loss loss : losses) {
+            ObjectNode entry = root.withArrayProperty("losses")
+                    .addObject()
+                    .put("at", loss.at().toString())
+                    .put("reached", loss.reached().toString());
+            loss.lastPoint().ifPresent(time -> entry.put("lastPoint", time.toString()));
+        }
         from.ifPresent(time -> root.put("from", time.toString()));
-        gaps.forEach(gap -> gap.writeTo(root.withArrayProperty("gaps").addObject()));
+        gaps.forEach(gap -> write(gap, root.withArrayProperty("gaps").addObject()));
         for (Track track : tracks) {
             ObjectNode entry = root.withArrayProperty("tracks")
                     .addObject()
                     .put("name", track.name())
+                    .put("began", track.began().toString())
                     .put("firstFile", track.firstFile())
                     .put("end", track.end());
             track.starts()
@@ -89,17 +120,17 @@ record JournalFile(
             track.snapshots()
                     .forEach(snapshot -> snapshot.writeTo(
                             entry.withArrayProperty("snapshots").addObject()));
+            track.backups()
+                    .forEach(backup ->
+                            backup.writeTo(entry.withArrayProperty("backups").addObject()));
         }
         for (Point point : points) {
             ObjectNode entry = root.withArrayProperty("points")
                     .addObject()
                     .put("time", point.time().toString());
             point.marks()
-                    .forEach(mark -> mark.position()
-                            .writeTo(entry.withArrayProperty("marks").addObject())
-                            .put("track", mark.track())
-                            .put("slots", Manifest.text(mark.slots()))
-                            .put("at", mark.at().toString()));
+                    .forEach(mark ->
+                            mark.writeTo(entry.withArrayProperty("marks").addObject()));
         }
         chunks.forEach(chunk -> chunk.start()
                 .writeTo(root.withArrayProperty("chunks").addObject())
@@ -107,6 +138,11 @@ record JournalFile(
                 .put("bytes", chunk.bytes())
                 .put("packedBytes", chunk.frame().length));
         return root;
+    }
+
+    static ObjectNode write(Span span, ObjectNode object) {
+        return object.put("from", span.from().toString())
+                .put("until", span.until().toString());
     }
 
     /** Reads a file's content. It checks the header, and leaves each chunk's checksum to the chunk's reader. */
@@ -135,7 +171,15 @@ record JournalFile(
         }
         return new JournalFile(
                 number,
-                root.has("from") ? Optional.of(root.time("from")) : Optional.empty(),
+                root.time("writtenAt"),
+                Optional.of(new Writer(
+                        root.text("cluster"),
+                        root.choice("mode", ClusterMode.class),
+                        root.provenance().orElseThrow(() -> root.wrong("provenance")))),
+                root.objects("losses").stream()
+                        .map(loss -> new Loss(loss.time("at"), loss.optionalTime("lastPoint"), loss.time("reached")))
+                        .toList(),
+                root.optionalTime("from"),
                 root.objects("gaps").stream()
                         .map(gap -> new Span(gap.time("from"), gap.time("until")))
                         .toList(),
@@ -159,16 +203,16 @@ record JournalFile(
     private static Track track(Fields track) {
         return new Track(
                 track.text("name"),
+                track.time("began"),
                 track.number("firstFile"),
                 track.objects("starts").stream().map(Position::of).toList(),
                 track.number("end"),
-                track.objects("snapshots").stream().map(Manifest.Shard::of).toList());
+                track.objects("snapshots").stream().map(Manifest.Shard::of).toList(),
+                track.objects("backups").stream().map(Position::of).toList());
     }
 
     private static Point point(Fields point) {
-        List<Mark> marks = point.objects("marks").stream()
-                .map(mark -> new Mark(mark.text("track"), mark.slots("slots"), Position.of(mark), mark.time("at")))
-                .toList();
+        List<Mark> marks = point.objects("marks").stream().map(Mark::of).toList();
         if (!Manifest.coverEachSlotOnce(marks.stream().map(Mark::slots).toList())) {
             throw point.wrong("marks");
         }

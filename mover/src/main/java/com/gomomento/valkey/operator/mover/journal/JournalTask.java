@@ -1,11 +1,12 @@
 package com.gomomento.valkey.operator.mover.journal;
 
 import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
-import com.gomomento.valkey.operator.mover.backup.ShardCopy;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.mover.manifest.StoredBackups;
 import com.gomomento.valkey.operator.mover.store.Store;
 import com.gomomento.valkey.operator.mover.task.Cluster;
-import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Progress;
+import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.task.Sleep;
 import com.gomomento.valkey.operator.mover.task.Task;
 import com.gomomento.valkey.operator.mover.task.Workers;
@@ -29,28 +30,35 @@ public final class JournalTask {
     /** A round waits this long for its marks' bytes. Those that come later count in a later round. */
     private static final Duration FOR_BYTES = Duration.ofMillis(250);
 
-    private static final Duration AFTER_FAILED_SNAPSHOT = Duration.ofSeconds(10);
-
     private final Cluster cluster;
-    private final Store store;
+    private final SlotSet closed;
     private final Progress progress;
-    private final JournalFolder folder;
     private final Uploads uploads;
     private final Recording recording;
+    private final Bases bases;
     private final Workers workers = new Workers();
     private final List<Follower> followers = new CopyOnWriteArrayList<>();
-    private volatile String snapshotFault = "";
 
     private JournalTask(Task task, Store store, Progress progress) {
         this.cluster = task.cluster();
-        this.store = store;
+        this.closed = task.closedSlots();
         this.progress = progress;
-        this.folder = new JournalFolder(store, task.journal());
+        Writer writer = new Writer(
+                cluster.namespace() + "/" + cluster.name(),
+                cluster.mode(),
+                task.provenance().orElseThrow(() -> new Refusal("the mover's task names no cluster")));
+        JournalFolder folder = new JournalFolder(store, writer.provenance().clusterUid());
         this.uploads = new Uploads(folder, progress);
         long lastNumber = folder.lastNumber().orElse(0);
-        JournalFile last = lastReadable(lastNumber);
+        if (lastNumber == 0 && !task.mayWrite()) {
+            StoredBackups.requireOwnFolder(folder.name(), cluster, writer.provenance(), store);
+        }
+        // What a damaged file had is stored again, if the servers still have it.
+        JournalFile last = folder.lastReadable(lastNumber);
         uploads.report(last);
-        this.recording = new Recording(last, lastNumber + 1, uploads::add);
+        this.recording = new Recording(last, lastNumber + 1, writer, uploads::add);
+        task.lastEmptied().ifPresent(recording::emptied);
+        this.bases = new Bases(task, folder, recording, uploads, followers);
         last.tracks().forEach(track -> follow(track.name()));
     }
 
@@ -62,21 +70,9 @@ public final class JournalTask {
         }
     }
 
-    /** What a damaged file had is stored again, if the servers still have it. */
-    private JournalFile lastReadable(long lastNumber) {
-        long first = folder.firstNumber().orElse(1);
-        for (long number = lastNumber; number >= first; number--) {
-            Optional<JournalFile> file = folder.read(number).file();
-            if (file.isPresent()) {
-                return file.get();
-            }
-        }
-        return JournalFile.NONE;
-    }
-
     private void run(Survey survey) {
         workers.start("uploads", uploads::run);
-        workers.start("snapshots", this::takeSnapshots);
+        workers.start("bases", bases::run);
         progress.onStop(() -> {
             recording.seal();
             uploads.await();
@@ -86,7 +82,7 @@ public final class JournalTask {
             long next = System.nanoTime() + ROUND.toNanos();
             round(survey);
             workers.check();
-            progress.message(Stream.of(uploads.fault(), snapshotFault)
+            progress.message(Stream.concat(Stream.of(uploads.fault()), bases.faults().stream())
                     .filter(text -> !text.isEmpty())
                     .collect(Collectors.joining("; ")));
             Sleep.sleep(Duration.ofNanos(Math.max(0, next - System.nanoTime())));
@@ -97,7 +93,7 @@ public final class JournalTask {
         List<Follower> ended = followers.stream().filter(Follower::hasEnded).toList();
         followers.removeAll(ended);
         ended.forEach(follower -> recording.end(follower.track()));
-        List<Shard> shards = Shard.among(survey.round(Instant.now().truncatedTo(ChronoUnit.MILLIS)));
+        List<Shard> shards = Shard.among(survey.round(Instant.now().truncatedTo(ChronoUnit.MILLIS)), closed);
         // Rounded up, so that no point has a write from after its time.
         Instant answered = Instant.now().truncatedTo(ChronoUnit.MILLIS).plusMillis(1);
         List<Mark> marks = assign(shards);
@@ -141,7 +137,7 @@ public final class JournalTask {
      * has never had a replica gets its backlog and a new id with that snapshot, so only its second track counts.
      */
     private Follower begin(Server primary) {
-        return follow(recording.begin(primary.position()));
+        return follow(recording.begin(primary.position(), primary.askedAt()));
     }
 
     private Follower follow(String track) {
@@ -149,41 +145,5 @@ public final class JournalTask {
         followers.add(follower);
         workers.start("follow-" + track, follower::run);
         return follower;
-    }
-
-    /** One at a time, as in a backup, so that a Kubernetes node has the memory for its forks. */
-    private void takeSnapshots() {
-        while (true) {
-            try {
-                for (Follower follower : followers) {
-                    if (recording.needsSnapshot(follower.track())
-                            && uploads.fault().isEmpty()) {
-                        follower.shard()
-                                .flatMap(JournalTask::source)
-                                .ifPresent(source -> takeSnapshot(follower.track(), source));
-                    }
-                }
-                snapshotFault = "";
-                Sleep.sleep(Duration.ofMillis(100));
-            } catch (Failure e) {
-                snapshotFault = String.valueOf(e.getMessage());
-                Sleep.sleep(AFTER_FAILED_SNAPSHOT);
-            }
-        }
-    }
-
-    /** A primary is asked only if no replica is on its way. */
-    private static Optional<Server> source(Shard shard) {
-        return shard.replicas().stream()
-                .findFirst()
-                .or(() -> Optional.of(shard.primary())
-                        .filter(primary -> primary.replication().is("connected_slaves", "0")));
-    }
-
-    private void takeSnapshot(String track, Server source) {
-        store.unfinished(folder.snapshots(), "")
-                .forEach(upload -> upload.abort().run());
-        String file = Track.randomName() + ".rdb";
-        recording.add(track, ShardCopy.ofAnySlots(cluster, source.node(), store, folder.snapshots(), file));
     }
 }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.journal;
 
+import com.gomomento.valkey.operator.core.backup.Span;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.wire.Position;
@@ -63,6 +64,8 @@ final class Recording {
     private final Consumer<JournalFile> files;
     private final Map<String, Open> tracks = new LinkedHashMap<>();
     private final List<Mark> waiting = new ArrayList<>();
+    private final Writer writer;
+    private final List<Loss> losses;
     private final List<Span> gaps;
     private final List<Point> points = new ArrayList<>();
     private final List<Chunk> chunks = new ArrayList<>();
@@ -75,11 +78,15 @@ final class Recording {
     private long number;
     private long packedBytes;
     private Instant sealedAt = Instant.EPOCH;
+    private Instant roundAt;
     private boolean hasNews;
     private boolean isBroken;
 
     /** Goes on from {@code last}. {@code files} gets each file, of which the first has the given number. */
-    Recording(JournalFile last, long number, Consumer<JournalFile> files) {
+    Recording(JournalFile last, long number, Writer writer, Consumer<JournalFile> files) {
+        this.writer = writer;
+        this.losses = new ArrayList<>(last.losses());
+        this.roundAt = last.writtenAt();
         this.files = files;
         this.number = number;
         this.from = last.from();
@@ -99,8 +106,39 @@ final class Recording {
         return open(name).track;
     }
 
-    synchronized String begin(Position start) {
-        Track track = Track.beginningAt(start, number);
+    synchronized List<Track> tracks() {
+        return tracks.values().stream().map(open -> open.track).toList();
+    }
+
+    /** Notes that lost slots have come back without their data. It must come before the first round. */
+    synchronized void emptied(Instant at) {
+        if (losses.stream().noneMatch(loss -> loss.at().equals(at))) {
+            Optional<Point> last = points.stream().findFirst();
+            losses.add(
+                    new Loss(at, last.map(Point::time), last.map(Point::reached).orElse(at)));
+            hasNews = true;
+        }
+    }
+
+    /** Forgets the snapshots from before a time, and lets these backups stand in. Returns those of them that have no lost writes. */
+    synchronized List<Position> rebase(Instant keepFrom, List<Position> backups) {
+        tracks.values().forEach(open -> open.track = open.track.rebased(keepFrom, backups));
+        return backups.stream()
+                .filter(backup -> tracks().stream().noneMatch(track -> track.hasLost(backup)))
+                .toList();
+    }
+
+    /** Gives up the times before this one, and writes a file that says so. */
+    synchronized void beginAt(Instant time) {
+        if (from.filter(time::isAfter).isPresent()) {
+            from = Optional.of(time);
+            gaps.removeIf(gap -> !gap.until().isAfter(time));
+            seal();
+        }
+    }
+
+    synchronized String begin(Position start, Instant now) {
+        Track track = Track.beginningAt(start, now, number);
         tracks.put(track.name(), new Open(track));
         followed.add(track.name());
         return track.name();
@@ -144,8 +182,7 @@ final class Recording {
 
     /** True if a track that goes on has no snapshot, or only one with writes that a failover has lost. */
     synchronized boolean needsSnapshot(String name) {
-        return followed.contains(name)
-                && !track(name).hasSnapshotFor(new Position(track(name).last().id(), Long.MAX_VALUE));
+        return followed.contains(name) && !track(name).hasBaseFor(track(name).future());
     }
 
     /** True if a point needs this track. */
@@ -165,6 +202,7 @@ final class Recording {
      * @param now no earlier than the answers from which the marks are
      */
     synchronized void round(List<Mark> fresh, Instant now) {
+        roundAt = now;
         waiting.addAll(fresh);
         waiting.removeIf(mark ->
                 !followed.contains(mark.track()) || mark.at().plus(OLDEST_MARK).isBefore(now));
@@ -186,7 +224,7 @@ final class Recording {
 
     private boolean counts(Mark mark) {
         Track track = track(mark.track());
-        return track.has(mark.position()) && track.hasSnapshotFor(mark.position());
+        return track.has(mark.position()) && track.hasBaseFor(mark.position());
     }
 
     private void accept(Mark late, Set<String> answered) {
@@ -201,8 +239,8 @@ final class Recording {
             if (!old.track().equals(mark.track()) && old.slots().intersects(mark.slots())) {
                 hasNews = true;
                 // In a resharding, the old owner still answers, or the new one has been followed all along.
-                isBroken |= !answered.contains(old.track())
-                        && open.track.snapshots().getFirst().takenAt().isAfter(old.at());
+                isBroken |=
+                        !answered.contains(old.track()) && open.track.began().isAfter(old.at());
             }
         }
         newest = Stream.concat(newest.stream().map(old -> old.without(mark.slots())), Stream.of(mark))
@@ -221,8 +259,9 @@ final class Recording {
                 .filter(reached -> isBroken || reached.plus(OLDEST_MARK).isBefore(point.reached()))
                 .ifPresent(reached -> addGap(new Span(reached, time)));
         isBroken = false;
-        hasNews |= from.isEmpty();
         from = from.or(() -> Optional.of(time));
+        // A status has whole seconds, so an idle cluster needs more than its first point to show any.
+        hasNews |= from.orElseThrow().plus(BETWEEN_FILES).isAfter(time);
         points.add(point);
     }
 
@@ -264,6 +303,9 @@ final class Recording {
         List<Point> stored = whole ? List.copyOf(points) : List.copyOf(points.subList(0, carried));
         files.accept(new JournalFile(
                 number++,
+                roundAt,
+                Optional.of(writer),
+                List.copyOf(losses),
                 stored.isEmpty() ? Optional.empty() : from,
                 List.copyOf(gaps),
                 tracks.values().stream()

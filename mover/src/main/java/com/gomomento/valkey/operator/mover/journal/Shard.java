@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
  */
 record Shard(Server primary, List<Server> replicas, SlotSet slots) {
 
-    /** Returns the shards that have slots. */
-    static List<Shard> among(List<Server> servers) {
+    /** Returns the shards that have other slots than the {@code closed} ones. */
+    static List<Shard> among(List<Server> servers, SlotSet closed) {
         List<Server> primaries = servers.stream()
                 .filter(server -> !server.slots().isEmpty())
                 .sorted(Comparator.comparingLong(Server::epoch).reversed())
@@ -24,7 +24,7 @@ record Shard(Server primary, List<Server> replicas, SlotSet slots) {
                 .filter(server -> Server.isReplicaInSync(server.replication()))
                 .collect(Collectors.groupingBy(server -> server.position().id()));
         List<Shard> shards = new ArrayList<>();
-        SlotSet taken = SlotSet.EMPTY;
+        SlotSet taken = closed;
         for (Server primary : primaries) {
             String id = primary.position().id();
             SlotSet slots = primary.slots().minus(taken);

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.journal;
 
+import com.gomomento.valkey.operator.core.backup.Span;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Fields;
 import com.gomomento.valkey.operator.mover.task.Progress;
@@ -8,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Brings the files into the store, in their order. While the store is away, they wait in memory. */
@@ -71,16 +71,17 @@ final class Uploads {
     /** Reports which times the store has, given its newest file. */
     void report(JournalFile file) {
         file.times().ifPresent(all -> {
-            ObjectNode times = all.writeTo(Fields.JSON.createObjectNode());
+            ObjectNode times = JournalFile.write(all, Fields.JSON.createObjectNode());
             List<Span> gaps = file.gaps();
             gaps.subList(Math.max(0, gaps.size() - REPORTED_GAPS), gaps.size())
-                    .forEach(gap -> gap.writeTo(times.withArrayProperty("gaps").addObject()));
+                    .forEach(gap -> JournalFile.write(
+                            gap, times.withArrayProperty("gaps").addObject()));
             progress.journal(times);
         });
     }
 
     private synchronized JournalFile next() {
-        awaitWhile(waiting::isEmpty);
+        Sleep.waitWhile(this, waiting::isEmpty);
         return waiting.getFirst();
     }
 
@@ -91,18 +92,7 @@ final class Uploads {
 
     /** Returns when the store has all files. */
     synchronized void await() {
-        awaitWhile(() -> !waiting.isEmpty());
-    }
-
-    private synchronized void awaitWhile(BooleanSupplier condition) {
-        try {
-            while (condition.getAsBoolean()) {
-                wait();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure("the mover was stopped", e);
-        }
+        Sleep.waitWhile(this, () -> !waiting.isEmpty());
     }
 
     private static long bytes(JournalFile file) {

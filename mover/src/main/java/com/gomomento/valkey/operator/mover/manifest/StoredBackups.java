@@ -4,9 +4,9 @@ import com.gomomento.valkey.operator.core.backup.BackupFolder;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Provenance;
 import com.gomomento.valkey.operator.mover.store.Store;
+import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Fields;
 import com.gomomento.valkey.operator.mover.task.Refusal;
-import com.gomomento.valkey.operator.mover.task.StoreSpec;
 import com.gomomento.valkey.operator.mover.task.Task;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
@@ -48,25 +48,23 @@ public record StoredBackups(String location, List<Named> readable, SortedMap<Str
     }
 
     /** Prints one line of JSON for each backup. The kubectl plugin reads these lines in the mover's log. */
-    public static void print(StoreSpec spec, Consumer<String> lines) {
-        try (Store store = Store.open(spec)) {
-            StoredBackups all = read(store);
-            for (Named backup : all.readable) {
-                BackupFolder.Entry entry = backup.entry();
-                ObjectNode line = line(backup.name())
-                        .put(
-                                "takenAt",
-                                entry.takenAt().truncatedTo(ChronoUnit.SECONDS).toString())
-                        .put("cluster", entry.cluster())
-                        .put("shards", backup.manifest().shards().size())
-                        .put("keys", entry.keys())
-                        .put("bytes", backup.manifest().bytes());
-                entry.flaw().ifPresent(flaw -> line.put("message", flaw));
-                lines.accept(line.toString());
-            }
-            all.unreadable.forEach(
-                    (name, why) -> lines.accept(line(name).put("message", why).toString()));
+    public static void print(Store store, Consumer<String> lines) {
+        StoredBackups all = read(store);
+        for (Named backup : all.readable) {
+            BackupFolder.Entry entry = backup.entry();
+            ObjectNode line = line(backup.name())
+                    .put(
+                            "takenAt",
+                            entry.takenAt().truncatedTo(ChronoUnit.SECONDS).toString())
+                    .put("cluster", entry.cluster())
+                    .put("shards", backup.manifest().shards().size())
+                    .put("keys", entry.keys())
+                    .put("bytes", backup.manifest().bytes());
+            entry.flaw().ifPresent(flaw -> line.put("message", flaw));
+            lines.accept(line.toString());
         }
+        all.unreadable.forEach(
+                (name, why) -> lines.accept(line(name).put("message", why).toString()));
     }
 
     private static ObjectNode line(String name) {
@@ -90,11 +88,10 @@ public record StoredBackups(String location, List<Named> readable, SortedMap<Str
         return new Named(wanted.name(), manifest, Optional.empty());
     }
 
-    /** Throws a {@link Refusal} if the backup of this task would be a cluster's first one in the folder of another cluster. */
-    public static void requireOwnFolder(Task task, Provenance writer, Store store) {
-        String cluster = task.cluster().namespace() + "/" + task.cluster().name();
+    /** Throws a {@link Refusal} if the backup or the journal of this name would be a cluster's first one in the folder of another cluster. */
+    public static void requireOwnFolder(String name, Cluster cluster, Provenance writer, Store store) {
         Optional<String> refusal =
-                read(store).folder().refusal(task.backup().orElseThrow().name(), cluster, writer);
+                read(store).folder().refusal(name, cluster.namespace() + "/" + cluster.name(), writer);
         if (refusal.isPresent()) {
             throw new Refusal(refusal.get());
         }

@@ -65,7 +65,9 @@ final class CheckPass {
     }
 
     Findings run(List<RestoreFile> files) {
-        files.forEach(file -> file.takenAt().ifPresent(this::taken));
+        files.stream()
+                .filter(file -> !file.isBase())
+                .forEach(file -> file.takenAt().ifPresent(this::taken));
         long copyEnds = System.currentTimeMillis()
                 + files.stream().mapToLong(RestoreFile::bytes).sum() / SLOW_BYTES_A_MILLISECOND;
         try (Target target = Target.open(cluster, slots)) {

@@ -7,7 +7,6 @@ import com.gomomento.valkey.operator.mover.rdb.Entry;
 import com.gomomento.valkey.operator.mover.rdb.RdbException;
 import com.gomomento.valkey.operator.mover.rdb.RdbReader;
 import com.gomomento.valkey.operator.mover.rdb.Value;
-import com.gomomento.valkey.operator.mover.sink.Primary;
 import com.gomomento.valkey.operator.mover.sink.Target;
 import com.gomomento.valkey.operator.mover.store.Store;
 import com.gomomento.valkey.operator.mover.task.Failure;
@@ -35,25 +34,16 @@ final class CopyPass {
      */
     record Skipped(long expired, long taken, long evicted) {}
 
-    /** What a restore to a time does beside copying the files. */
-    interface Sequel {
-        /** Nothing follows the files. */
-        Sequel NONE = new Sequel() {};
-
-        /** Is called when the servers are empty. */
-        default void begin() {}
+    /** What a restore to a time does while the files are copied. */
+    interface Listener {
 
         /** Gets each entry that is no key. */
         default void other(Entry entry, RestoreFile file) {}
 
         /** Is called after each few hundred kilobytes. */
         default void step() {}
-
-        /** Is called when all keys of the files are sent. */
-        default void run() {}
     }
 
-    private final Sequel sequel;
     private final Target target;
     private final boolean refill;
     private final Store store;
@@ -65,9 +55,8 @@ final class CopyPass {
     private final LongAdder expired = new LongAdder();
     private final LongAdder lasting = new LongAdder();
 
-    CopyPass(List<RestoreFile> files, Sequel sequel, Target target, boolean refill, Store store, Progress progress) {
+    CopyPass(List<RestoreFile> files, Target target, boolean refill, Store store, Progress progress) {
         this.files = files;
-        this.sequel = sequel;
         this.target = target;
         this.refill = refill;
         this.store = store;
@@ -88,18 +77,14 @@ final class CopyPass {
                     .map(primary -> new Room(primary, files))
                     .filter(room -> room.loanBytes() > 0)
                     .toList();
-            tight.forEach(room -> setMaxmemory(room.primary(), room.loanBytes()));
-            sequel.begin();
-            readers.forEach(
-                    files, target.primaries(), file -> copy(file, checksums.map(known -> known.get(file.path()))));
-            sequel.run();
+            tight.forEach(room -> Room.lend(target, room.primary(), room.loanBytes()));
+            copyFiles(checksums, new Listener() {});
             target.finish();
-            // A replay has ended the connections of earlier movers, and its own writes delete keys.
-            if (!refill && !files.getFirst().isBase()) {
+            if (!refill) {
                 count();
             }
             // After a failure, the operator does this.
-            tight.forEach(room -> setMaxmemory(room.primary(), 0));
+            tight.forEach(room -> Room.lend(target, room.primary(), 0));
         } catch (IOException e) {
             throw new Failure("a server has answered the mover with: " + e.getMessage(), e);
         }
@@ -111,9 +96,12 @@ final class CopyPass {
         return extras.notes();
     }
 
-    /** The user of an earlier operator's refill lacks the right, so an error passes. */
-    private void setMaxmemory(Primary primary, long moreBytes) {
-        target.ask(primary, words("CONFIG", "SET", "maxmemory", primary.memoryBytes() + moreBytes));
+    /** Sends the keys and functions of the files, and nothing else. */
+    void copyFiles(Optional<Map<String, Long>> checksums, Listener listener) {
+        readers.forEach(
+                files,
+                target.primaries(),
+                file -> copy(file, checksums.map(known -> known.get(file.path())), listener));
     }
 
     private void empty() {
@@ -137,13 +125,13 @@ final class CopyPass {
         }
     }
 
-    private void copy(RestoreFile file, Optional<Long> checksum) {
+    private void copy(RestoreFile file, Optional<Long> checksum, Listener listener) {
         String changed = file.location() + " has changed since it was checked";
         MessageDigest sha256 = Manifest.newDigest();
         try (InputStream in = file.content(
                 checksum.isPresent() ? store.read(file.path()) : store.read(file.path(), sha256), progress)) {
             RdbReader reader = RdbReader.inPieces(in, target.largestValue());
-            readers.scan(file, reader, new FileCopy(file));
+            readers.scan(file, reader, new FileCopy(file, listener));
             if (checksum.isEmpty()) {
                 file.verify(sha256);
             } else if (reader.checksum() != checksum.get()) {
@@ -160,12 +148,14 @@ final class CopyPass {
     }
 
     private final class FileCopy implements FileScan.Visitor {
+        private final Listener listener;
         private final boolean replace;
         private final boolean isBase;
         private long now = System.currentTimeMillis();
         private long unreported;
 
-        FileCopy(RestoreFile file) {
+        FileCopy(RestoreFile file, Listener listener) {
+            this.listener = listener;
             // Among plain files, the first that has a key wins. A backup has each key once, and overwrites what a
             // stray mover wrote.
             this.replace = !refill && file.sha256().isPresent();
@@ -175,7 +165,7 @@ final class CopyPass {
         @Override
         public void other(Entry entry, RestoreFile file) {
             extras.add(entry, file, CopyPass.this::load);
-            sequel.other(entry, file);
+            listener.other(entry, file);
         }
 
         @Override
@@ -200,7 +190,7 @@ final class CopyPass {
             unreported = 0;
             now = System.currentTimeMillis();
             target.verifyIfDue();
-            sequel.step();
+            listener.step();
         }
     }
 

@@ -1,6 +1,6 @@
 package com.gomomento.valkey.operator.mover.restore;
 
-import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Sleep;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -55,15 +55,8 @@ final class Pipe extends InputStream {
         return count;
     }
 
-    private synchronized void awaitWhile(BooleanSupplier condition) {
-        try {
-            while (condition.getAsBoolean() && !closed) {
-                wait();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure("the mover was stopped", e);
-        }
+    private void awaitWhile(BooleanSupplier condition) {
+        Sleep.waitWhile(this, () -> condition.getAsBoolean() && !closed);
     }
 
     @Override

@@ -25,8 +25,8 @@ public record RestoreTask(Task task, Progress progress) {
 
     /** Returns when the primaries and their replicas have all the data. Otherwise it throws a failure or a refusal. */
     public void run() {
-        if (task.hasJournal()) {
-            new TimeRestore(task, progress).run();
+        if (task.journalTime().isPresent()) {
+            new TimeRestore(task, task.journalTime().get(), progress).run();
             return;
         }
         if (task.backup().isEmpty() && task.files().isEmpty()) {
@@ -54,8 +54,8 @@ public record RestoreTask(Task task, Progress progress) {
 
     /** Returns if a backup can be read and fits the servers. It writes nothing, so clients may use the servers meanwhile. */
     public void check() {
-        if (task.hasJournal()) {
-            new TimeRestore(task, progress).check();
+        if (task.journalTime().isPresent()) {
+            new TimeRestore(task, task.journalTime().get(), progress).check();
             return;
         }
         try (Store store = Store.open(task.store())) {
@@ -101,7 +101,7 @@ public record RestoreTask(Task task, Progress progress) {
         try (Target target = Target.open(task.cluster(), slots)) {
             // The wait may have been long, and the data must not be deleted while the store is away.
             files.getFirst().requireIn(store);
-            CopyPass copy = new CopyPass(files, CopyPass.Sequel.NONE, target, refill, store, progress);
+            CopyPass copy = new CopyPass(files, target, refill, store, progress);
             notes.addAll(notes(copy.run(findings.map(CheckPass.Findings::checksums)), refill));
             notes.addAll(copy.notes());
         }

@@ -1,7 +1,10 @@
 package com.gomomento.valkey.operator.mover.restore;
 
+import static com.gomomento.valkey.operator.valkey.protocol.RespWriter.words;
+
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.mover.sink.Primary;
+import com.gomomento.valkey.operator.mover.sink.Target;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -54,22 +57,26 @@ record Room(Primary primary, List<RestoreFile> files) {
 
     /** Returns by how much the mover raises {@code maxmemory}. The container must survive that. */
     long loanBytes() {
-        if (files.getFirst().isBase()) {
-            // The journal's writes may fill the server, and it evicts nothing during a replay.
-            return primary.hasMaxmemory() ? largestLoan() : 0;
-        }
         if (!primary.hasMaxmemory() || primary.mayEvict(false) || !hasFitted()) {
             return 0;
         }
-        return tookBytes().orElseThrow() + wantedLoan() < primary.roomBytes() / 4 * 3 ? 0 : largestLoan();
+        return tookBytes().orElseThrow() + wantedLoan(primary) < primary.roomBytes() / 4 * 3 ? 0 : largestLoan(primary);
     }
 
-    private long wantedLoan() {
+    /** Raises {@code maxmemory} over its value at the login, if it has one. The user of an earlier operator's refill lacks the right, so an error passes. */
+    static void lend(Target target, Primary primary, long bytes) {
+        if (primary.hasMaxmemory()) {
+            target.ask(primary, words("CONFIG", "SET", "maxmemory", primary.memoryBytes() + bytes));
+        }
+    }
+
+    private static long wantedLoan(Primary primary) {
         return primary.memoryBytes() / 10 + LEAST_LOAN + primary.backlogBytes();
     }
 
-    private long largestLoan() {
-        long wanted = wantedLoan();
+    /** A replay always takes this, because its writes may fill a server that evicts nothing meanwhile. */
+    static long largestLoan(Primary primary) {
+        long wanted = wantedLoan(primary);
         long limit = primary.shard().primary().memoryLimitBytes();
         return limit == 0
                 ? wanted

@@ -1,62 +1,69 @@
 package com.gomomento.valkey.operator.mover.restore;
 
+import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.model.SlotSet;
-import com.gomomento.valkey.operator.mover.imports.Replay;
 import com.gomomento.valkey.operator.mover.journal.Recovery;
 import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.sink.Servers;
-import com.gomomento.valkey.operator.mover.sink.Target;
 import com.gomomento.valkey.operator.mover.store.Store;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Task;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
-/** Restores the data that a journal has for one time. It copies snapshots as any restore does, and then repeats the writes since. */
-record TimeRestore(Task task, Progress progress) {
+/** Restores the data that a journal has for one time, or refills lost slots with it. */
+record TimeRestore(Task task, JournalTime time, Progress progress) {
 
     /** Returns if the time can be restored. It writes nothing. */
     void check() {
         try (Store store = Store.open(task.store())) {
-            Recovery recovery = Recovery.to(task.time(), store, task.journal());
+            Recovery recovery = find(store);
             List<Manifest.Shard> snapshots = recovery.parts().stream()
-                    .map(part -> part.base().snapshot())
+                    .map(part -> part.base().orElseThrow().snapshot())
                     .toList();
-            progress.message(String.join(
-                    "; ", check(new LaterWrites(recovery, store), new CheckMode.BesideClients(snapshots), store)));
-            progress.takenAt(recovery.reached());
+            progress.message(String.join("; ", check(recovery, new CheckMode.BesideClients(snapshots), store)));
         }
     }
 
-    private List<String> check(LaterWrites writes, CheckMode mode, Store store) {
-        progress.totalBytes(
-                writes.bases().stream().mapToLong(RestoreFile::bytes).sum());
-        new CheckPass(task.cluster(), SlotSet.ALL, false, mode, store, progress).run(writes.bases());
-        return writes.check();
+    private Recovery find(Store store) {
+        Recovery recovery = Recovery.to(time, store, slots());
+        progress.backup(recovery.time().name());
+        progress.takenAt(recovery.reached());
+        progress.totalBytes(recovery.parts().stream()
+                .mapToLong(part -> part.base().orElseThrow().snapshot().bytes())
+                .sum());
+        return recovery;
+    }
+
+    private SlotSet slots() {
+        return task.slots().orElse(SlotSet.ALL);
+    }
+
+    private List<String> check(Recovery recovery, CheckMode mode, Store store) {
+        new CheckPass(task.cluster(), slots(), task.slots().isPresent(), mode, store, progress)
+                .run(JournalReplay.bases(recovery, store));
+        return recovery.check();
     }
 
     void run() {
         progress.clean(task.checked());
         try (Store store = Store.open(task.store())) {
-            Recovery recovery = Recovery.to(task.time(), store, task.journal());
-            LaterWrites writes = new LaterWrites(recovery, store);
+            Recovery recovery = find(store);
             List<String> notes =
-                    new ArrayList<>(task.checked() ? List.of() : check(writes, new CheckMode.Closed(), store));
-            progress.totalBytes(
-                    writes.bases().stream().mapToLong(RestoreFile::bytes).sum());
-            progress.takenAt(recovery.reached());
+                    new ArrayList<>(task.checked() ? List.of() : check(recovery, new CheckMode.Closed(), store));
             // This report lets the operator close the cluster.
             progress.beginCopying();
             Servers.awaitUser(task.cluster());
-            try (Replay replay = Replay.open(task.cluster(), progress);
-                    Target target = Target.open(task.cluster())) {
-                writes.bases().getFirst().requireIn(store);
-                CopyPass copy =
-                        new CopyPass(writes.bases(), writes.into(replay, target), target, false, store, progress);
-                copy.run(Optional.empty());
-                notes.addAll(copy.notes());
-                progress.keys(replay.finish());
+            try (JournalReplay replay = new JournalReplay(task.cluster(), task.slots(), store, progress)) {
+                // The wait may have been long, and the data must not be deleted while the store is away.
+                List<RestoreFile> bases = JournalReplay.bases(recovery, store);
+                progress.beginDeleting();
+                replay.begin(false);
+                replay.apply(recovery, bases, notes);
+                replay.finish();
+            }
+            if (task.slots().isEmpty()) {
+                recovery.lossBefore().ifPresent(notes::add);
             }
             progress.message(String.join("; ", notes));
         }

@@ -38,6 +38,14 @@ final class AppendOnlyFiles implements AutoCloseable {
 
     /** From now on, the servers with volumes sync only when they are told to. If the mover fails, the operator ends that. */
     void syncInBatches() {
+        if (servers.isEmpty()) {
+            logIn();
+        }
+        inBatches = !servers.isEmpty();
+        setFsync(VolumeDirectives.FSYNC_BY_MOVER);
+    }
+
+    private void logIn() {
         Cluster.Shard shard = pipeline.primary().shard();
         if (shard.primary().hasVolume()) {
             servers.add(new Server(shard.primary(), words -> pipeline.ask(words).orThrow()));
@@ -49,8 +57,6 @@ final class AppendOnlyFiles implements AutoCloseable {
                 servers.add(new Server(replica, connection::call));
             }
         }
-        inBatches = !servers.isEmpty();
-        setFsync(VolumeDirectives.FSYNC_BY_MOVER);
     }
 
     boolean areSyncedInBatches() {

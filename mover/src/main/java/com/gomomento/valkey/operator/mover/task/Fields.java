@@ -99,6 +99,11 @@ public final class Fields {
         }
     }
 
+    /** The same, unless it is absent. */
+    public Optional<Instant> optionalTime(String name) {
+        return has(name) ? Optional.of(time(name)) : Optional.empty();
+    }
+
     /** Returns slots that are written as {@code 0-99,200}, or none if the text is absent or empty. */
     public SlotSet slots(String name) {
         List<SlotRange> ranges = new ArrayList<>();

@@ -100,6 +100,11 @@ public final class Progress {
         report.put("lagBytes", count);
     }
 
+    /** Sets how far a standby is behind the present. */
+    public synchronized void lagSeconds(long count) {
+        report.put("lagSeconds", count);
+    }
+
     /** Sets how many of the source's commands had keys of several slots. */
     public synchronized void crossSlotCommands(long count) {
         report.put("crossSlotCommands", count);

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.task;
 
+import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.backup.MoverTask.Action;
 import com.gomomento.valkey.operator.core.backup.Provenance;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -8,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 
@@ -93,23 +95,48 @@ public final class Task {
         return fields.optionalFlag("checked").orElse(false);
     }
 
-    /** Returns the UID of the cluster whose journal is written or read. */
-    public String journal() {
-        String uid = fields.text("journal");
-        if (!uid.matches("[A-Za-z0-9-]+")) {
-            throw fields.wrong("journal");
+    /** Returns the time of a journal, if the task has its name in place of a backup's. */
+    public Optional<JournalTime> journalTime() {
+        return backup().map(BackupName::name).flatMap(JournalTime::named);
+    }
+
+    /** Returns the slots that a journal must not mark, because they are being refilled. */
+    public SlotSet closedSlots() {
+        return fields.slots("closedSlots");
+    }
+
+    /** Returns when lost slots last came back without the data of the journal. */
+    public Optional<Instant> lastEmptied() {
+        return fields.optionalTime("lastEmptied");
+    }
+
+    /** Returns when a standby got its slots. */
+    public Instant formedAt() {
+        return fields.time("formedAt");
+    }
+
+    /** Returns the time before which a journal has expired. It may change at any time. */
+    public Optional<Instant> keepFrom() {
+        try {
+            return Optional.of(Instant.parse(annotation(fields.optionalPath("keepFromFile"))));
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
         }
-        return uid;
     }
 
-    /** True if a restore reads a {@link #journal}. */
-    public boolean hasJournal() {
-        return fields.has("journal");
+    /** True once the user asks for the promotion of a standby. */
+    public boolean isCutOverAsked() {
+        return annotation(fields.optionalPath("cutOverFile")).equals("true");
     }
 
-    /** Returns the time to which a journal is restored; empty for the latest. */
-    public Optional<Instant> time() {
-        return fields.has("time") ? Optional.of(fields.time("time")) : Optional.empty();
+    /** Reads the file in which the kubelet shows an annotation of the mover's pod. The text is empty without one. */
+    public static String annotation(Optional<Path> file) {
+        try {
+            return file.isPresent() ? Files.readString(file.get()).strip() : "";
+        } catch (IOException e) {
+            // The kubelet has not written it yet, or is replacing it.
+            return "";
+        }
     }
 
     /** Returns the server to import from. */

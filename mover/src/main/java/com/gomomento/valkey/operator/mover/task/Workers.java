@@ -49,14 +49,7 @@ public final class Workers {
 
     /** Returns when all workers have ended, and throws as soon as one has failed. */
     public synchronized void await() {
-        try {
-            while (!areDone()) {
-                wait();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure("the mover was stopped", e);
-        }
+        Sleep.waitWhile(this, () -> !areDone());
     }
 
     /** Asks all servers at once, so that a pause does not grow by a round trip for each. It returns or throws when all have answered or timed out. */
@@ -64,12 +57,19 @@ public final class Workers {
         List<CompletableFuture<T>> answers = servers.stream()
                 .map(server -> CompletableFuture.supplyAsync(() -> question.apply(server), Thread::startVirtualThread))
                 .toList();
+        resultOf(CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new)));
+        return answers.stream().map(CompletableFuture::join).toList();
+    }
+
+    /** Waits for some work, and throws what it has thrown. */
+    public static <T> T resultOf(CompletableFuture<T> work) {
         try {
-            CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-                    .join();
+            return work.join();
         } catch (CompletionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
-        return answers.stream().map(CompletableFuture::join).toList();
     }
 }

@@ -84,4 +84,9 @@ public record Info(Map<String, String> fields) {
             throw new ProtocolException("the server's " + name + " is no integer");
         }
     }
+
+    /** Returns how many keys and fields a server has expired or evicted, given its {@code INFO stats}. */
+    public long droppedKeys() throws ProtocolException {
+        return number("expired_keys") + number("expired_fields", 0) + number("evicted_keys");
+    }
 }

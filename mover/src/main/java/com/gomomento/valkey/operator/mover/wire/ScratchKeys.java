@@ -4,7 +4,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-/** Names keys that exist only while the mover works. No application and no other mover has them. */
+/** Names keys that exist only while the mover works. No application has them. */
 public final class ScratchKeys {
     private static final String OWN = "mover-scratch:" + UUID.randomUUID() + ":";
 
@@ -13,9 +13,14 @@ public final class ScratchKeys {
 
     private ScratchKeys() {}
 
-    /** Returns a name in this slot. It is the same for the same purpose. */
+    /** Returns a name in this slot. It is the same for the same purpose, and no other mover has it. */
     public static byte[] in(int slot, String purpose) {
         return ("{" + TAGS[slot] + "}" + OWN + purpose).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns a name in this slot that is the same for every mover. */
+    public static byte[] shared(int slot, String purpose) {
+        return ("{" + TAGS[slot] + "}mover-scratch:" + purpose).getBytes(StandardCharsets.UTF_8);
     }
 
     private static int[] tags() {

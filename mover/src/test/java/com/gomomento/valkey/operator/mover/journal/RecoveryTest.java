@@ -3,6 +3,10 @@ package com.gomomento.valkey.operator.mover.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.gomomento.valkey.operator.core.backup.JournalTime;
+import com.gomomento.valkey.operator.core.backup.Provenance;
+import com.gomomento.valkey.operator.core.backup.Span;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.store.Store;
@@ -34,6 +38,10 @@ class RecoveryTest {
 
     private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
     private static final int SECONDS = 90;
+    private static final Writer WRITER = new Writer(
+            "shop/orders",
+            ClusterMode.CLUSTER,
+            new Provenance("uid", START, List.of(), Optional.empty(), false, Optional.empty()));
 
     private final Path root;
     private final Store store;
@@ -48,7 +56,7 @@ class RecoveryTest {
         this.root = root;
         this.store = Store.open(new StoreSpec.Volume("claim", root));
         this.folder = new JournalFolder(store, "uid");
-        this.recording = new Recording(JournalFile.NONE, 1, folder::write);
+        this.recording = new Recording(JournalFile.NONE, 1, WRITER, folder::write);
     }
 
     @AfterEach
@@ -61,7 +69,7 @@ class RecoveryTest {
     }
 
     private void begin(int second) {
-        track = recording.begin(position());
+        track = recording.begin(position(), START.plusSeconds(second));
         snapshot(second);
     }
 
@@ -97,26 +105,17 @@ class RecoveryTest {
         truth.put(now, stream);
     }
 
-    private void assertRestores(Instant time) {
-        Recovery recovery = Recovery.to(Optional.of(time.plusMillis(500)), store, "uid");
-        ByteArrayOutputStream replayed = new ByteArrayOutputStream();
-        recovery.read(new Recovery.Writes() {
-            @Override
-            public void accept(int part, ByteBuffer bytes) {
-                replayed.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
-            }
+    private Recovery to(Optional<Instant> time) {
+        return Recovery.to(new JournalTime(Optional.empty(), time, false), store, SlotSet.ALL);
+    }
 
-            @Override
-            public void step() {}
-        });
+    private void assertRestores(Instant time) {
+        Recovery recovery = to(Optional.of(time.plusMillis(500)));
+        ByteArrayOutputStream replayed = new ByteArrayOutputStream();
+        recovery.read(
+                (_, bytes) -> replayed.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining()));
         byte[] expected = Objects.requireNonNull(truth.get(time));
-        int base = (int) recovery.parts()
-                .getFirst()
-                .base()
-                .snapshot()
-                .position()
-                .orElseThrow()
-                .offset();
+        int base = (int) recovery.parts().getFirst().start().offset();
         assertThat(recovery.reached()).isEqualTo(time);
         assertThat(Arrays.mismatch(replayed.toByteArray(), Arrays.copyOfRange(expected, base, expected.length)))
                 .as("%s", time)
@@ -148,7 +147,7 @@ class RecoveryTest {
                 case 2 -> {
                     recording.seal();
                     long last = folder.lastNumber().orElseThrow();
-                    recording = new Recording(folder.read(last).file().orElseThrow(), last + 1, folder::write);
+                    recording = new Recording(folder.read(last).file().orElseThrow(), last + 1, WRITER, folder::write);
                 }
                 default -> {}
             }
@@ -171,7 +170,7 @@ class RecoveryTest {
         round(600);
         write(new byte[] {2});
         IntStream.rangeClosed(601, 603).forEach(this::round);
-        assertThat(Recovery.to(Optional.empty(), store, "uid").reached()).isEqualTo(START.plusSeconds(603));
+        assertThat(to(Optional.empty()).reached()).isEqualTo(START.plusSeconds(603));
     }
 
     @Test
@@ -197,8 +196,7 @@ class RecoveryTest {
         byte[] whole = Files.readAllBytes(file);
         for (int length : List.of(0, 3, whole.length - 1)) {
             Files.write(file, Arrays.copyOf(whole, length));
-            assertThatThrownBy(() -> Recovery.to(Optional.empty(), store, "uid"))
-                    .hasMessageContainingAll("is damaged", "name a time");
+            assertThatThrownBy(() -> to(Optional.empty())).hasMessageContainingAll("is damaged", "name a time");
         }
         assertRestores(START.plusSeconds(3));
         Files.write(file, Chunk.pack("{\"format\": 2}".getBytes(StandardCharsets.UTF_8)));

@@ -55,7 +55,9 @@ class StoredBackupsTest {
         write("a", "orders", 2, Optional.of(lost));
         List<String> lines = new ArrayList<>();
 
-        StoredBackups.print(spec, lines::add);
+        try (Store store = Store.open(spec)) {
+            StoredBackups.print(store, lines::add);
+        }
 
         assertThat(lines).singleElement().asString().contains("DataLost");
         assertThatThrownBy(this::newest).hasMessageContaining("DataLost");
@@ -71,7 +73,9 @@ class StoredBackupsTest {
         Files.writeString(Files.createDirectory(folder.resolve("b")).resolve(Manifest.FILE), "{\"format\": 2}");
         List<String> lines = new ArrayList<>();
 
-        StoredBackups.print(spec, lines::add);
+        try (Store store = Store.open(spec)) {
+            StoredBackups.print(store, lines::add);
+        }
 
         assertThat(lines).hasSize(2);
         assertThat(lines.getFirst()).contains("1970-01-01T00:00:01Z", "shop/orders");

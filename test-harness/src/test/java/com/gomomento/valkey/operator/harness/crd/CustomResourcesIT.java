@@ -112,8 +112,13 @@ class CustomResourcesIT {
                     List.of("ValkeyConfig/small"))))
             .external(Optional.of(
                     new ExternalAddress("203.0.113.7", "orders.example.com:32000", "*.example.com A 203.0.113.7")))
-            .backup(Optional.of(
-                    new BackupSummary(Optional.of(NOW), Optional.of("nightly"), Optional.of(NOW), Optional.of(NOW))))
+            .backup(Optional.of(new BackupSummary(
+                    Optional.of(NOW),
+                    Optional.of("nightly"),
+                    Optional.of(NOW),
+                    Optional.of(NOW),
+                    Optional.empty(),
+                    Optional.empty())))
             .restoreRequest(Optional.of(new RestoreRequest(
                     "nightly uid 2026-11-30T12:00:00Z",
                     RestoreRequest.State.BACKING_UP,
@@ -131,7 +136,7 @@ class CustomResourcesIT {
                     "restoring",
                     Optional.of("nightly"),
                     new Fill.Attempt(2, "abc", 1, Optional.of(NOW)),
-                    new MoverReport.Progress(1, 2, 1L << 40, 4, 5, Optional.of(NOW)),
+                    new MoverReport.Progress(1, 2, 1L << 40, 4, 5, Optional.of(NOW), 0),
                     Optional.of(new Fill.InPlace(
                             new Store(new Store.Volume("backups"), Optional.of("mover")),
                             Optional.of("uid"),

@@ -3,10 +3,13 @@ package com.gomomento.valkey.operator.harness.mover;
 import static com.gomomento.valkey.operator.harness.mover.Restores.assertEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.harness.valkey.Eventually;
 import com.gomomento.valkey.operator.harness.valkey.ValkeyServer;
+import com.gomomento.valkey.operator.mover.task.Fields;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +27,7 @@ final class JournalGround implements AutoCloseable {
 
     private final Path scratch;
     private final ObjectNode store;
+    private final ObjectNode further = Fields.JSON.createObjectNode();
     private Mover mover;
 
     JournalGround(Path scratch, ObjectNode store, MoverCluster source) {
@@ -33,8 +37,12 @@ final class JournalGround implements AutoCloseable {
     }
 
     Mover start(MoverCluster source) {
-        ObjectNode task = Mover.task("journal").put("journal", UID).set("store", store);
-        return new Mover(scratch, task.set("cluster", source.toTask(MoverUser.BACKUP)));
+        ObjectNode task = Mover.task("journal")
+                .put("keepFromFile", scratch.resolve("keep-from").toString())
+                .set("store", store);
+        task.putObject("provenance").put("clusterUID", UID).put("formedAt", Instant.EPOCH.toString());
+        task.setAll(further);
+        return new Mover(scratch, task.set("cluster", source.toTask(MoverUser.JOURNAL)));
     }
 
     Mover mover() {
@@ -73,9 +81,33 @@ final class JournalGround implements AutoCloseable {
     }
 
     ObjectNode restore(MoverCluster target, Optional<Instant> time) {
-        ObjectNode task = Mover.task("restore").put("journal", UID).set("store", store);
-        time.ifPresent(known -> task.put("time", known.toString()));
+        ObjectNode task = Mover.task("restore").set("store", store);
+        task.putObject("backup").put("name", new JournalTime(Optional.empty(), time, false).name());
         return task.set("cluster", target.toTask(MoverUser.RESTORE));
+    }
+
+    /** Starts a standby, which {@link #promote} ends. */
+    Mover standby(MoverCluster target) {
+        return new Mover(
+                scratch,
+                restore(target, Optional.empty())
+                        .put("action", "standby")
+                        .put("formedAt", Instant.EPOCH.toString())
+                        .put("cutOverFile", scratch.resolve("cut-over").toString()));
+    }
+
+    JsonNode promote(Mover standby) throws IOException {
+        Files.writeString(scratch.resolve("cut-over"), "true");
+        return Mover.assertEnded(standby.result(), "Completed");
+    }
+
+    void keepFrom(Instant time) throws IOException {
+        Files.writeString(scratch.resolve("keep-from"), time.toString());
+    }
+
+    /** Tells the next movers that lost slots have just come back empty. */
+    void emptied() {
+        further.put("lastEmptied", Instant.now().toString());
     }
 
     void assertRestores(Moment moment, MoverCluster target) throws IOException {

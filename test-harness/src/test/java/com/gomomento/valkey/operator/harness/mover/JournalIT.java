@@ -25,8 +25,9 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.node.ObjectNode;
 
-/** A journal goes on through failovers and reshardings under writes, and each time comes back in another number of shards. */
+/** A journal goes on through failovers and reshardings under writes. A standby follows it, and each time comes back in another number of shards. */
 @Execution(ExecutionMode.CONCURRENT)
 class JournalIT {
 
@@ -51,6 +52,7 @@ class JournalIT {
     private final ValkeyServers servers = new ValkeyServers();
     private final ValkeyServers others = new ValkeyServers();
     private final List<ValkeyServer> primaries = new CopyOnWriteArrayList<>();
+    private final List<Mover> standbys = new ArrayList<>();
     private final List<Moment> moments = new ArrayList<>();
 
     JournalIT(@TempDir Path store) {
@@ -59,6 +61,7 @@ class JournalIT {
 
     @AfterEach
     void end() {
+        standbys.forEach(Mover::close);
         servers.close();
         others.close();
     }
@@ -104,8 +107,10 @@ class JournalIT {
         ValkeyServer second = primaries.get(1);
         ValkeyServer heir = source.replicas().get(0);
         write();
+        MoverCluster target = MoverCluster.form(others, Release.V9_1, 3, 0);
         try (JournalGround journal = new JournalGround(store, Mover.volume(store), source)) {
             goThrough(journal, "the first snapshots", () -> journal.await(() -> {}));
+            standbys.add(journal.standby(target));
 
             goThrough(journal, "a backup, and the longer life of a key in it", () -> {
                 ok(first, "SET", "{b}short", "x", "PX", "8000");
@@ -140,6 +145,8 @@ class JournalIT {
                     List.of(fresh, source.replicas().get(1)));
             goThrough(journal, "a killed mover", () -> journal.restart(known, this::write));
 
+            standbys.getLast().kill();
+            standbys.add(journal.standby(target));
             ValkeyServer third = join(release);
             primaries.add(third);
             goThrough(journal, "a new shard", () -> move(release, TAGS.subList(0, 4), third));
@@ -153,17 +160,34 @@ class JournalIT {
                     .as(journal.mover().output())
                     .isFalse();
 
-            MoverCluster target = MoverCluster.form(others, Release.V9_1, 3, 0);
+            journal.promote(standbys.getLast());
+            assertThat(Restores.describe(target.primaries()))
+                    .as("the standby")
+                    .isEqualTo(moments.getLast().data());
+
             for (Moment moment : moments) {
                 journal.assertRestores(moment, target);
             }
             assertEnds(journal.restore(target, Optional.empty()), "Completed");
             assertThat(Restores.describe(target.primaries()))
                     .isEqualTo(moments.getLast().data());
+            refill(journal, target);
             assertThat(target.primaries())
                     .extracting(primary -> primary.call("CONFIG", "GET", "import-mode"))
                     .allMatch(text -> text.endsWith("no"));
         }
+    }
+
+    /** The lost slots are on two shards, and an earlier attempt has left a wrong key. */
+    private void refill(JournalGround journal, MoverCluster target) throws IOException {
+        ok(target.primaries().get(0), "FLUSHALL");
+        ok(target.primaries().get(0), "SET", "b", "wrong");
+        ObjectNode task = journal.restore(target, Optional.empty()).put("slots", "0-6000");
+        task.withObjectProperty("cluster").withArrayProperty("shards").remove(2);
+        assertEnds(task, "Completed");
+        assertThat(Restores.describe(target.primaries()))
+                .as("a refill")
+                .isEqualTo(moments.getLast().data());
     }
 
     /** The journal gets writes from a primary that its heir never has. */

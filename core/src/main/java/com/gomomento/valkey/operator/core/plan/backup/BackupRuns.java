@@ -166,6 +166,12 @@ public final class BackupRuns {
 
     private MoverTask.Take take(Backup backup) {
         Store store = Expiry.store(backup, situation.spec());
+        return new MoverTask.Take(
+                store, backup, DataHistory.provenance(backup, store, situation), mayWrite(store, situation));
+    }
+
+    /** False if a mover must first find out that the folder is not another cluster's. */
+    public static boolean mayWrite(Store store, Situation situation) {
         ClusterKey key = situation.metadata().key();
         boolean shares = situation
                 .metadata()
@@ -173,11 +179,15 @@ public final class BackupRuns {
                 .map(String::strip)
                 .equals(Optional.of(key.namespace() + "/" + key.name()));
         // This spares the mover the manifests of the whole folder at each backup.
-        boolean hasWritten = view.good(situation.metadata().uid()).stream()
+        boolean hasWritten = situation
+                .cluster()
+                .kubernetes()
+                .backups()
+                .good(situation.metadata().uid())
+                .stream()
                 .anyMatch(own -> !Backup.isUndoName(own.name())
                         && own.status().origin().orElseThrow().store().isSamePlace(store));
-        return new MoverTask.Take(
-                store, backup, DataHistory.provenance(backup, store, situation), shares || hasWritten);
+        return shares || hasWritten;
     }
 
     private void follow(Backup backup, Mover mover) {

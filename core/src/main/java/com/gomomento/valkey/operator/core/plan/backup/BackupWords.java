@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.backup;
 
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
+import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -36,6 +37,13 @@ final class BackupWords {
         return stage + (report.message().isEmpty() ? "" : " (" + report.message() + ")");
     }
 
+    static String standingBy(MoverReport report) {
+        return (report.message().isEmpty()
+                        ? "the standby follows its journal"
+                        : "the standby is not current: " + report.message())
+                + "; to promote it, set spec.bootstrap.restore.follow to false";
+    }
+
     /** Returns what a mover needs of the servers, as a clause. */
     static String served(Situation situation) {
         return situation.spec().isStandalone()
@@ -62,9 +70,9 @@ final class BackupWords {
         return source(source.name(), source.job() instanceof MoverTask.Restore restore ? restore.files() : List.of());
     }
 
-    /** Returns a name for a backup, or for the plain files that a cluster began with. */
+    /** Returns a name for a backup, for a journal, or for the plain files that a cluster began with. */
     static String source(Optional<String> backup, List<String> files) {
-        return backup.map(name -> "backup " + name)
+        return backup.map(name -> JournalTime.named(name).isPresent() ? "the journal" : "backup " + name)
                 .orElseGet(() -> "the first restore (" + Count.of(files.size(), "RDB file") + ")");
     }
 

@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.KeyDrop;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Spec;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,10 +30,7 @@ public final class Expiry {
     public static List<BackupAction> actions(
             String clusterUid, Optional<BackupSpec> backups, BackupView view, ClusterStatus status, Instant now) {
         List<BackupAction> actions = new ArrayList<>();
-        // A refill may need any of the backups, and the status may not have the time of the loss yet.
-        if (backups.isPresent()
-                && status.unfinishedFill().isEmpty()
-                && Filling.preparing(status).isEmpty()) {
+        if (backups.isPresent() && mayExpire(status)) {
             // The backups of ancestors stay. Other clusters may continue their data, too, and the losses of those
             // clusters are not known here.
             expired(backups.get().retention(), view.good(clusterUid), status, now)
@@ -49,6 +47,41 @@ public final class Expiry {
                 .map(BackupAction.Delete::new)
                 .forEach(actions::add);
         return List.copyOf(actions);
+    }
+
+    /** A restore or a refill may need any of the files, and the status may not have the time of a loss yet. */
+    private static boolean mayExpire(ClusterStatus status) {
+        return status.unfinishedFill().isEmpty() && Filling.preparing(status).isEmpty();
+    }
+
+    /**
+     * Returns the time from which the journal is kept. It is that of the oldest backup within the retention. Older backups that are spared
+     * don't count, because one such backup would keep every later write for ever. Nor do undo backups, so that a restore to the wrong
+     * time takes no other time away.
+     */
+    static Optional<Instant> ofJournal(Situation situation) {
+        BackupSpec spec = situation.spec().backup().orElseThrow();
+        if (spec.retention().equals(BackupSpec.Retention.FOR_EVER)
+                || situation.cluster().published().filter(Expiry::mayExpire).isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Instant> oldest = Optional.empty();
+        int newer = 0;
+        for (Backup backup : situation
+                .cluster()
+                .kubernetes()
+                .backups()
+                .good(situation.metadata().uid())) {
+            if (newer >= spec.retention().count().orElse(Integer.MAX_VALUE)
+                    || (newer > 0 && isTooOld(backup, spec.retention(), situation.now()))) {
+                break;
+            }
+            if (backup.status().origin().orElseThrow().store().isSamePlace(spec.store())) {
+                oldest = Optional.of(backup.takenOrCreatedAt());
+                newer += Backup.isUndoName(backup.name()) ? 0 : 1;
+            }
+        }
+        return oldest;
     }
 
     private static Stream<Backup> expired(

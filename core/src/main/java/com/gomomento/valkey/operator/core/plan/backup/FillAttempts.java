@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.ClientLimits;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +27,9 @@ import java.util.SortedMap;
 record FillAttempts(FillSource.Known source, Optional<MoverShards> shards, Situation situation) {
     private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
+
+    /** A promotion may have to wait this long. */
+    private static final Duration LONGEST_RETRY_OF_STANDBY = Duration.ofSeconds(30);
 
     /** Returns a digest of what a mover reads, and where it writes. */
     static String inputs(FillSource.Known source, MoverShards shards) {
@@ -81,13 +85,19 @@ record FillAttempts(FillSource.Known source, Optional<MoverShards> shards, Situa
         }
         return fill.in(Fill.State.PENDING, source.what() + ", starting the mover")
                 .from(source.name().filter(name -> !name.equals(Bootstrap.FromStore.NEWEST)))
-                .with(MoverReport.Progress.NONE)
+                .with(counts(MoverReport.Progress.NONE, fill))
                 .with(new Fill.Attempt(
                         last.number() + 1, inputs(source, shards.get()), last.failures(), Optional.empty()));
     }
 
+    /** The alert on a standby's lag needs the time of its data also between two movers. */
+    private MoverReport.Progress counts(MoverReport.Progress reported, Fill fill) {
+        return Filling.isStandby(situation) ? reported.orTimeOf(fill.progress()) : reported;
+    }
+
     private Fill follow(Fill fill, MoverReport report) {
-        Fill counted = fill.with(report.progress()).from(fill.backup().or(report::backup));
+        Fill counted =
+                fill.with(counts(report.progress(), fill)).from(report.backup().or(fill::backup));
         String progress = source.what() + ", " + BackupWords.progress(report);
         return switch (report.stage()) {
             case STARTING, CHECKING, COPYING -> counted.in(Fill.State.RUNNING, progress);
@@ -96,7 +106,11 @@ record FillAttempts(FillSource.Known source, Optional<MoverShards> shards, Situa
             case CUTTING_OVER ->
                 counted.in(fill.state().hasFirstCopy() ? fill.state() : Fill.State.RUNNING, progress)
                         .with(recovered(fill.attempt()));
-            case FOLLOWING -> counted.in(Fill.State.FOLLOWING, progress).with(recovered(fill.attempt()));
+            case FOLLOWING ->
+                counted.in(
+                                Fill.State.FOLLOWING,
+                                Filling.isStandby(situation) ? BackupWords.standingBy(report) : progress)
+                        .with(recovered(fill.attempt()));
             case FAILED -> failed(counted, report.message());
             // The result counts only while all primaries answer, and so are known to be the same.
             case COMPLETED -> shards.isEmpty() ? fill : completed(counted.in(Fill.State.COMPLETED, report.message()));
@@ -117,14 +131,15 @@ record FillAttempts(FillSource.Known source, Optional<MoverShards> shards, Situa
 
     /** Resets the failure count of an import that follows its source. Not during a cut-over, because each try of that pauses the source. */
     private Fill.Attempt recovered(Fill.Attempt attempt) {
-        return Movers.isToCutOver(situation)
+        return Filling.isToCutOver(situation)
                 ? attempt
                 : new Fill.Attempt(attempt.number(), attempt.inputs(), 0, Optional.empty());
     }
 
     private Fill failed(Fill fill, String why) {
         int failures = fill.attempt().failures() + 1;
-        Duration pause = Backoff.after(failures, FIRST_RETRY, LONGEST_RETRY);
+        Duration pause = Backoff.after(
+                failures, FIRST_RETRY, Filling.isStandby(situation) ? LONGEST_RETRY_OF_STANDBY : LONGEST_RETRY);
         Instant retry = situation.now().plus(pause).truncatedTo(ChronoUnit.SECONDS);
         return fill.in(Fill.State.PENDING, source.what() + " has failed, and is tried again: " + why)
                 .with(new Fill.Attempt(fill.attempt().number(), "", failures, Optional.of(retry)));

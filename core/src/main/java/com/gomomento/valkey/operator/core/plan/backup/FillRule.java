@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.backup;
 
 import com.gomomento.valkey.operator.core.backup.BackupAction;
-import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
@@ -92,7 +91,7 @@ public final class FillRule implements Rule.Repair {
                     .or(() -> Optional.of(Fill.begin(user, Optional.empty(), attempts)));
         }
         SlotSet lost = draft.fill().lost();
-        if (lost.isEmpty() || Filling.onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY) {
+        if (lost.isEmpty() || !Filling.closesLostSlots(situation)) {
             return before;
         }
         Fill fill = unfinished.orElseGet(
@@ -123,17 +122,14 @@ public final class FillRule implements Rule.Repair {
             }
             case FillSource.None(String sentence) -> {
                 draft.losses().explain(sentence);
-                // Until the slots have owners, each plan would find them lost again. With Empty, that begins no refill.
-                boolean over = shards.isPresent() || Filling.onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY;
-                yield FillAttempts.interrupted(fill, sentence)
+                // Until the slots have owners, each plan would find them lost again. With Empty, that may begin no
+                // refill.
+                boolean over = shards.isPresent() || !Filling.closesLostSlots(situation);
+                yield FillAttempts.interrupted(fill.replaysJournal() ? fill.from(Optional.empty()) : fill, sentence)
                         .in(over ? Fill.State.COMPLETED : Fill.State.PENDING, sentence);
             }
             case FillSource.Known source -> {
-                // A new cluster can settle first, because no client waits for it. A refused write may never
-                // settle: the old servers' chart can have an object of the same name until the cut-over.
-                boolean settled = !fill.isBootstrapping()
-                        || draft.reasons().stream().allMatch(reason -> reason.kind() == Reason.Kind.REFUSED);
-                Fill after = new FillAttempts(source, shards, situation).next(fill, settled);
+                Fill after = new FillAttempts(source, shards, situation).next(fill, isSettled(fill, situation, draft));
                 if (fill.lost().isPresent() && beginsWithAnotherSource(fill, after)) {
                     draft.losses().explain(BackupWords.age(source, situation));
                 }
@@ -142,9 +138,23 @@ public final class FillRule implements Rule.Repair {
         };
     }
 
+    /** A new cluster can settle before its mover starts, because no client waits for it. */
+    private static boolean isSettled(Fill fill, Situation situation, Draft draft) {
+        if (Filling.isStandby(situation)) {
+            // It waits for its own rolling update or resharding, and for no trouble that may last.
+            return Filling.isToCutOver(situation)
+                    || draft.reasons().isEmpty()
+                    || draft.reasons().stream().anyMatch(reason -> reason.kind() != Reason.Kind.PROGRESS);
+        }
+        // A refused write may never settle: the old servers' chart can have an object of the same name until the
+        // cut-over.
+        return !fill.isBootstrapping()
+                || draft.reasons().stream().allMatch(reason -> reason.kind() == Reason.Kind.REFUSED);
+    }
+
     /** True if this attempt reads another source than the last. Plain files have no name, so each attempt counts that follows no failure. */
     private static boolean beginsWithAnotherSource(Fill before, Fill after) {
-        return !after.backup().equals(before.backup())
+        return (!after.backup().equals(before.backup()) && !(after.replaysJournal() && before.replaysJournal()))
                 || (after.backup().isEmpty()
                         && after.attempt().number() != before.attempt().number()
                         && after.attempt().failures() == 0);
@@ -162,7 +172,7 @@ public final class FillRule implements Rule.Repair {
             return;
         }
         // An import may follow for days, and each step asks the closed servers for their users.
-        boolean idles = fill.state().hasFirstCopy() && !Movers.isToCutOver(situation);
+        boolean idles = fill.state().hasFirstCopy() && !Filling.isToCutOver(situation);
         boolean soon = !idles && (fill.needsMover() || fill.attempt().retryAt().isPresent());
         draft.wakeWithin(soon ? POLL : POLL.multipliedBy(5));
         Stream.of(BackupAction.Start.key(fill.user()), BackupAction.CutOver.KEY)
@@ -172,7 +182,15 @@ public final class FillRule implements Rule.Repair {
             return;
         }
         if (fill.lost().isPresent()) {
-            draft.because(Reason.Kind.UNSERVED, fill.message());
+            boolean stuck = fill.state() == Fill.State.FAILED
+                    && fill.replaysJournal()
+                    && situation.spec().keepsJournal();
+            draft.because(
+                    Reason.Kind.UNSERVED,
+                    fill.message()
+                            + (stuck
+                                    ? "; to restore the newest backup instead, set spec.backup.continuous to false"
+                                    : ""));
         } else if (fill.state() == Fill.State.FAILED || fill.attempt().retryAt().isPresent()) {
             draft.because(
                     Reason.Kind.BLOCKED,

@@ -3,12 +3,17 @@ package com.gomomento.valkey.operator.core.plan.backup;
 import com.gomomento.valkey.operator.core.backup.Ancestry;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.JournalStatus;
+import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
+import com.gomomento.valkey.operator.core.backup.RestoreNames;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
@@ -17,6 +22,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Where the data of a restore or an import comes from. */
 sealed interface FillSource {
@@ -59,7 +65,7 @@ sealed interface FillSource {
                                         SlotSet.EMPTY,
                                         MoverTask.Extent.COPY,
                                         true),
-                                "restoring backup " + fill.backup().orElse(""),
+                                "restoring " + RestoreNames.words(fill.backup().orElse("")),
                                 Optional.empty())))
                 .or(() -> situation.spec().bootstrap().map(asked -> ofBootstrap(asked, view.get(), situation)))
                 .orElseGet(() -> new Awaited("spec.bootstrap was removed before all data had arrived;"
@@ -67,7 +73,7 @@ sealed interface FillSource {
     }
 
     private static FillSource ofRefill(SlotSet slots, Fill fill, Situation situation) {
-        FillSource source = ofLastBackup(slots, fill, situation);
+        FillSource source = ofJournal(slots, situation).orElseGet(() -> ofLastBackup(slots, fill, situation));
         if (Filling.onShardLoss(situation) != BackupSpec.OnShardLoss.WAIT) {
             return source;
         }
@@ -80,6 +86,36 @@ sealed interface FillSource {
         return new Awaited(BackupWords.lost(slots, situation)
                 + " are closed to clients, because spec.backup.onShardLoss is Wait" + refill
                 + "; to serve them without their keys: " + BackupSpec.commandFor("Empty", key));
+    }
+
+    /** Returns the cluster's journal, unless a backup or a restore has newer data, or the servers can't replay. */
+    private static Optional<FillSource> ofJournal(SlotSet slots, Situation situation) {
+        if (!situation.spec().keepsJournal()
+                || situation.spec().server().version().compareTo(new ServerVersion(8, 1, 0)) < 0) {
+            return Optional.empty();
+        }
+        List<Instant> others = Stream.concat(
+                        DataHistory.goodBackups(situation).stream().map(Backup::takenOrCreatedAt),
+                        DataHistory.ancestry(situation).replacedAt().stream())
+                .toList();
+        MoverTask.Restore job = new MoverTask.Restore(
+                situation.spec().backup().orElseThrow().store(),
+                Optional.of(JournalTime.latest(Optional.of(situation.metadata().uid()))
+                        .name()),
+                Optional.empty(),
+                List.of(),
+                slots);
+        return situation
+                .cluster()
+                .published()
+                .flatMap(status -> status.backup())
+                .flatMap(BackupSummary::continuous)
+                .flatMap(JournalStatus::until)
+                .filter(until -> others.stream().noneMatch(until::isBefore))
+                .map(until -> new Known(
+                        job,
+                        "restoring " + BackupWords.lost(slots, situation) + " from the journal",
+                        Optional.of(until)));
     }
 
     private static FillSource ofLastBackup(SlotSet slots, Fill fill, Situation situation) {
@@ -129,7 +165,18 @@ sealed interface FillSource {
                         new MoverTask.Restore(store, Optional.of(name), Optional.empty(), List.of(), SlotSet.EMPTY),
                         name.equals(Bootstrap.FromStore.NEWEST)
                                 ? "restoring the newest backup"
-                                : "restoring backup " + name,
+                                : "restoring " + RestoreNames.words(name),
+                        Optional.empty());
+            case Bootstrap.Standby(Bootstrap.FromStore(Store store, String name), boolean _) ->
+                new Known(
+                        new MoverTask.Restore(
+                                store,
+                                Optional.of(name),
+                                Optional.empty(),
+                                List.of(),
+                                SlotSet.EMPTY,
+                                MoverTask.Extent.FOLLOW),
+                        "following the journal",
                         Optional.empty());
             case Bootstrap.FromFiles(Store store, List<String> files) ->
                 new Known(

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.plan.backup;
 
 import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.backup.BackupView;
-import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
@@ -29,20 +28,20 @@ public final class Movers {
         Optional<Fill> fill =
                 Filling.of(situation).or(() -> RestoreStart.ordered(situation)).filter(Fill::needsMover);
         BackupView view = situation.cluster().kubernetes().backups();
-        boolean cutOver = isToCutOver(situation);
+        boolean cutOver = Filling.isToCutOver(situation);
         boolean restores =
                 fill.filter(asked -> asked.user() == MoverUser.RESTORE).isPresent();
         Optional<MoverTask> listing = restores ? Optional.empty() : StoreListing.wanted(situation);
         List<BackupAction> actions = new ArrayList<>();
         for (Mover mover : view.movers()) {
-            boolean wanted = fill.filter(asked -> asked.user() == mover.user()
-                                    && asked.token().equals(mover.token()))
-                            .isPresent()
+            Optional<Fill> its = fill.filter(
+                    asked -> asked.user() == mover.user() && asked.token().equals(mover.token()));
+            boolean wanted = its.isPresent()
                     || listing.filter(task -> task.token().equals(mover.token()))
                             .isPresent();
-            if (!wanted && mover.user() != MoverUser.BACKUP) {
+            if (!wanted && (mover.user() == MoverUser.RESTORE || mover.user() == MoverUser.IMPORT)) {
                 stop(mover, situation.now()).ifPresent(actions::add);
-            } else if (mover.user() == MoverUser.IMPORT && mover.cutOver() != cutOver) {
+            } else if (its.filter(Fill::isBootstrapping).isPresent() && mover.cutOver() != cutOver) {
                 actions.add(new BackupAction.CutOver(mover, cutOver));
             }
         }
@@ -55,15 +54,6 @@ public final class Movers {
                 .or(() -> view.mover(MoverUser.RESTORE).isEmpty() ? listing : Optional.empty())
                 .ifPresent(task -> actions.add(new BackupAction.Start(task)));
         return actions;
-    }
-
-    /** True if the user asks for the cut-over of an import. */
-    static boolean isToCutOver(Situation situation) {
-        return situation
-                .spec()
-                .bootstrap()
-                .filter(asked -> asked instanceof Bootstrap.Import anImport && anImport.cutOver())
-                .isPresent();
     }
 
     private static Optional<MoverTask> task(Fill fill, Situation situation) {

@@ -8,7 +8,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
 
-/** Says whether the mover of a backup has to leave its place in a ResourceQuota to another pod of the cluster. */
+/** Says whether the mover of a backup or of a journal has to leave its place in a ResourceQuota to another pod of the cluster. */
 final class QuotaRoom {
 
     /** These tries take longer than a mover needs to end. A pod that is refused more often does not fit without the mover either. */
@@ -25,6 +25,12 @@ final class QuotaRoom {
     static boolean isNeeded(Situation situation) {
         return situation.ledger().refusals().entrySet().stream()
                 .anyMatch(entry -> isOfAnotherPod(entry.getKey(), situation) && isRecent(entry.getValue(), situation));
+    }
+
+    /** The same, or the mover of a backup. Without backups, a journal would grow for ever. */
+    static boolean isNeededOfJournal(Situation situation) {
+        Ledger.Refusal ofBackup = situation.ledger().refusals().get(BackupAction.Start.key(MoverUser.BACKUP));
+        return isNeeded(situation) || (ofBackup != null && isRecent(ofBackup, situation));
     }
 
     private static boolean isOfAnotherPod(String key, Situation situation) {

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.backup;
 
+import com.gomomento.valkey.operator.core.backup.JournalTime;
+import com.gomomento.valkey.operator.core.backup.RestoreNames;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -17,8 +19,8 @@ import java.util.regex.Pattern;
  * only for one UID, only near its time, and only if that time is later than all before.
  */
 final class RestoreAnnotation {
-    private static final Pattern FORM =
-            Pattern.compile("(?:source/@newest|(?:source/)?[a-z0-9][a-z0-9.-]{0,252})\\s+(\\S{1,64})\\s+(\\S{1,64})");
+    private static final Pattern FORM = Pattern.compile(
+            "(?:source/@newest|(?:source/)?(?:[a-z0-9][a-z0-9.-]{0,252}|@(\\S{1,40})))\\s+(\\S{1,64})\\s+(\\S{1,64})");
     static final Duration VALID_FOR = Duration.ofHours(1);
     private static final int SHOWN = 120;
 
@@ -41,7 +43,7 @@ final class RestoreAnnotation {
         }
         String text = written.get();
         Matcher parts = FORM.matcher(text);
-        Optional<Instant> time = parts.matches() ? time(parts.group(2)) : Optional.empty();
+        Optional<Instant> time = parts.matches() ? time(parts.group(3)) : Optional.empty();
         Optional<Instant> latest = last.flatMap(RestoreRequest::latest);
         String said = "annotation " + RestoreRequest.ANNOTATION + " is '"
                 + text.substring(0, Math.min(SHOWN, text.length())) + "'";
@@ -49,7 +51,9 @@ final class RestoreAnnotation {
             draft.advise(
                     said
                             + ", allowed are a backup's name, the cluster's UID and the present time, as kubectl valkey restore writes them");
-        } else if (!parts.group(1).equals(situation.metadata().uid())) {
+        } else if (parts.group(1) != null && JournalTime.written(parts.group(1)).isEmpty()) {
+            draft.advise(said + ", which has no time after the @; " + JournalTime.ALLOWED);
+        } else if (!parts.group(2).equals(situation.metadata().uid())) {
             draft.advise(said + ", which has no effect, because this cluster has another UID; remove it");
         } else if (latest.filter(at -> !at.isBefore(time.get())).isPresent()) {
             draft.advise(said + ", which has no effect, because it is not later than the request of " + latest.get()
@@ -67,7 +71,7 @@ final class RestoreAnnotation {
         RestoreRequest request = new RestoreRequest(
                 text,
                 RestoreRequest.State.CHECKING,
-                "checking backup " + RestoreRequest.backupIn(text),
+                "checking " + RestoreNames.words(RestoreRequest.backupIn(text)),
                 time.isAfter(now.plus(VALID_FOR)) ? latest : Optional.of(time),
                 Optional.empty(),
                 "",

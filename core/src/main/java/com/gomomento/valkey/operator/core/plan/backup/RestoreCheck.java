@@ -4,12 +4,12 @@ import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
-import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.situation.BackupSources;
@@ -59,10 +59,18 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
                 .map(backup -> "ValkeyBackup " + backup.name() + " is not Completed, or has expired");
     }
 
-    private Optional<Store> source() {
-        return request.isFromSource() && situation.spec().bootstrap().orElse(null) instanceof Bootstrap.FromStore made
-                ? Optional.of(made.store())
-                : Optional.empty();
+    private Optional<Bootstrap.FromStore> source() {
+        return request.isFromSource() ? situation.spec().bootstrap().flatMap(Bootstrap::fromStore) : Optional.empty();
+    }
+
+    /** A time means the cluster's own journal, whatever else its store has. */
+    private String name() {
+        Optional<String> journal = request.isFromSource()
+                ? source().flatMap(made -> JournalTime.named(made.name())).flatMap(JournalTime::journal)
+                : Optional.of(situation.metadata().uid());
+        return JournalTime.named(request.backup())
+                .map(time -> time.in(journal).name())
+                .orElse(request.backup());
     }
 
     private Optional<Backup> named() {
@@ -89,9 +97,9 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
         Optional<Backup> named = named();
         return new MoverTask.Restore(
                 named.map(backup -> Expiry.store(backup, situation.spec()))
-                        .or(this::source)
+                        .or(() -> source().map(Bootstrap.FromStore::store))
                         .orElseGet(() -> situation.spec().backup().orElseThrow().store()),
-                Optional.of(request.backup()),
+                Optional.of(name()),
                 named.map(backup -> backup.note().original().orElse(backup.uid())),
                 List.of(),
                 SlotSet.EMPTY,
@@ -126,7 +134,7 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
 
     /** Returns the request with what its mover has reported. */
     RestoreRequest follow(String inputs) {
-        String what = "checking backup " + request.backup();
+        String what = "checking " + request.words();
         Optional<Mover> other = situation.cluster().kubernetes().backups().mover(MoverUser.BACKUP);
         Optional<Mover> mover = other.filter(pod -> pod.token().equals(token(inputs)));
         if (mover.isEmpty()) {
@@ -153,7 +161,7 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
     }
 
     private RestoreRequest passed() {
-        return request.in(RestoreRequest.State.CHECKING, "backup " + request.backup() + " can be read and fits")
+        return request.in(RestoreRequest.State.CHECKING, request.words() + " can be read and fits")
                 .afterCheck(inputs().orElseThrow(), Optional.empty(), 0);
     }
 
@@ -162,7 +170,7 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
                 ? RestoreRequestRule.failed(request, why)
                 : request.in(
                                 RestoreRequest.State.CHECKING,
-                                "checking backup " + request.backup() + " has failed, and is tried again: " + why)
+                                "checking " + request.words() + " has failed, and is tried again: " + why)
                         .afterCheck("", Optional.empty(), request.failures() + 1);
     }
 }

@@ -92,8 +92,8 @@ public final class RestoreRequestRule implements Rule.Repair {
             // refused.
             return request.in(
                     State.BACKING_UP,
-                    "clients can only read until the cluster is no longer paused, because the restore of backup "
-                            + request.backup() + " had begun");
+                    "clients can only read until the cluster is no longer paused, because the restore of "
+                            + request.words() + " had begun");
         }
         if (!RestoreAnnotation.text(situation).equals(Optional.of(request.text()))) {
             return failed(request, "the annotation " + RestoreRequest.ANNOTATION + " was removed or changed");
@@ -154,8 +154,7 @@ public final class RestoreRequestRule implements Rule.Repair {
 
     private static RestoreRequest whileClosed(RestoreRequest request, Situation situation, Draft draft) {
         if (!Filling.replacesAllKeys(situation)) {
-            return request.in(
-                    State.COMPLETED, "backup " + request.backup() + " is restored; " + UndoBackup.words(request));
+            return request.in(State.COMPLETED, request.words() + " is restored; " + UndoBackup.words(request));
         }
         Optional<String> failure = new RestoreStart(request, situation).failureBeforeDeletion();
         if (failure.isEmpty()) {
@@ -187,7 +186,9 @@ public final class RestoreRequestRule implements Rule.Repair {
                         .filter(status -> status.state() == ClusterState.INVALID)
                         .isPresent();
         boolean atWork = situation.cluster().kubernetes().backups().movers().stream()
-                .anyMatch(mover -> mover.isAtWork() && (mover.user() == MoverUser.BACKUP || request.isReadOnly()));
+                .anyMatch(mover -> mover.isAtWork()
+                        && (mover.user() == MoverUser.BACKUP
+                                || (mover.user() == MoverUser.RESTORE && request.isReadOnly())));
         if (atWork && !held) {
             return Optional.of(situation.now());
         }
@@ -206,11 +207,10 @@ public final class RestoreRequestRule implements Rule.Repair {
     }
 
     private static RestoreRequest waiting(RestoreRequest request, String obstacle) {
-        return request.in(request.state(), "the restore of backup " + request.backup() + " goes on once " + obstacle);
+        return request.in(request.state(), "the restore of " + request.words() + " goes on once " + obstacle);
     }
 
     static RestoreRequest failed(RestoreRequest request, String why) {
-        return request.in(
-                State.FAILED, "backup " + request.backup() + " was not restored, and nothing was changed: " + why);
+        return request.in(State.FAILED, request.words() + " was not restored, and nothing was changed: " + why);
     }
 }

@@ -86,7 +86,7 @@ record RestoreStart(RestoreRequest request, Situation situation) {
         draft.fill().publish(Optional.of(fill));
         return request.in(
                 RestoreRequest.State.RESTORING,
-                "the cluster is closed to clients until backup " + request.backup() + " is restored; "
+                "the cluster is closed to clients until " + request.words() + " is restored; "
                         + UndoBackup.words(request));
     }
 

@@ -44,11 +44,12 @@ public final class StoreListing {
     /** Whoever looks for the first data of a new cluster means the store of {@code spec.bootstrap}. */
     private static Optional<Store> store(Situation situation) {
         Optional<Store> ofBackups = situation.spec().backup().map(BackupSpec::store);
-        Optional<Store> ofBootstrap = situation.spec().bootstrap().flatMap(asked -> switch (asked) {
-            case Bootstrap.FromStore stored -> Optional.of(stored.store());
-            case Bootstrap.FromFiles files -> Optional.of(files.store());
-            case Bootstrap.FromBackup _, Bootstrap.Import _ -> Optional.empty();
-        });
+        Optional<Store> ofBootstrap = situation
+                .spec()
+                .bootstrap()
+                .flatMap(asked -> asked instanceof Bootstrap.FromFiles files
+                        ? Optional.of(files.store())
+                        : asked.fromStore().map(Bootstrap.FromStore::store));
         return Filling.isNew(situation) ? ofBootstrap.or(() -> ofBackups) : ofBackups.or(() -> ofBootstrap);
     }
 }

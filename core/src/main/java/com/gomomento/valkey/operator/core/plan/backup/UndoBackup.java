@@ -73,7 +73,7 @@ public record UndoBackup(RestoreRequest request, Situation situation) {
     }
 
     private static String progress(RestoreRequest request, String detail) {
-        return "clients can only read; backing up the present data before backup " + request.backup() + " is restored"
+        return "clients can only read; backing up the present data before " + request.words() + " is restored"
                 + (detail.isEmpty() ? "" : " (" + detail + ")");
     }
 }

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.Provenance;
+import com.gomomento.valkey.operator.core.backup.RestoreNames;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -72,11 +73,25 @@ public final class DataHistory {
 
     /** Returns what the manifest of a backup says of its data, if a mover takes it now into this store. */
     public static Provenance provenance(Backup backup, Store store, Situation situation) {
+        Provenance ofCluster = provenance(store, situation);
+        return new Provenance(
+                ofCluster.clusterUid(),
+                situation.metadata().declaration().formedAt().orElse(backup.createdAt()),
+                ofCluster.continues(),
+                ofCluster.restoredFrom(),
+                situation.cluster().published().flatMap(ClusterStatus::loss).isPresent(),
+                Filling.readOnlyRequest(situation)
+                        .filter(request -> request.undoBackup().equals(Optional.of(backup.name())))
+                        .map(RestoreRequest::backup));
+    }
+
+    /** Returns what a journal in this store says of its cluster. */
+    public static Provenance provenance(Store store, Situation situation) {
         ClusterDeclaration cluster = situation.metadata().declaration();
         Ancestry ancestry = ancestry(situation);
         return new Provenance(
                 cluster.uid(),
-                cluster.formedAt().orElse(backup.createdAt()),
+                cluster.formedAt().orElse(situation.now()),
                 ancestry.ancestors().stream()
                         .filter(ancestor -> ancestor.name().equals(cluster.key().name()))
                         .map(Ancestry.Ancestor::uid)
@@ -84,10 +99,8 @@ public final class DataHistory {
                 ancestry.source()
                         .filter(source -> source.store().isSamePlace(store))
                         .flatMap(Ancestry.Source::name),
-                situation.cluster().published().flatMap(ClusterStatus::loss).isPresent(),
-                Filling.readOnlyRequest(situation)
-                        .filter(request -> request.undoBackup().equals(Optional.of(backup.name())))
-                        .map(RestoreRequest::backup));
+                false,
+                Optional.empty());
     }
 
     /** Returns the names of the other clusters whose ValkeyBackups may hold this cluster's data. */
@@ -131,12 +144,16 @@ public final class DataHistory {
                 : new Ancestry(noted.ancestors(), Optional.of(source), restore.completedAt());
     }
 
-    /** Only the mover can tell which backup of a store is the newest. */
+    /** Only the mover can tell which backup of a store is the newest, and which point of a journal a time means. */
     private static Ancestry named(Ancestry asked, Fill fill) {
         return asked.source()
-                .filter(source -> source.name().equals(Optional.of(Bootstrap.FromStore.NEWEST)))
-                .map(source ->
-                        fill.backup().isPresent() ? ofFiles(source.store(), fill.backup(), List.of()) : Ancestry.NONE)
+                .filter(source ->
+                        source.name().filter(RestoreNames::isLeftToMover).isPresent())
+                .map(source -> fill.backup()
+                                .filter(name -> !RestoreNames.isLeftToMover(name))
+                                .isPresent()
+                        ? ofFiles(source.store(), fill.backup(), List.of())
+                        : Ancestry.NONE)
                 .orElse(asked);
     }
 
@@ -178,6 +195,8 @@ public final class DataHistory {
                                 .orElseGet(() -> ofFiles(store, Optional.of(name), List.of()));
                     case Bootstrap.FromFiles(Store store, List<String> files) ->
                         ofFiles(store, Optional.empty(), files);
+                    case Bootstrap.Standby(Bootstrap.FromStore source, boolean _) ->
+                        ofFiles(source.store(), Optional.of(source.name()), List.of());
                     case Bootstrap.Import _ -> Ancestry.NONE;
                 })
                 .orElse(Ancestry.NONE);

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.model.ShardId;
@@ -33,6 +34,21 @@ public final class Filling {
     public static boolean isNew(Situation situation) {
         return !situation.formed()
                 || of(situation).filter(Fill::isBootstrapping).isPresent();
+    }
+
+    /** True for a standby, until its promotion is complete. */
+    public static boolean isStandby(Situation situation) {
+        return of(situation).filter(Fill::isBootstrapping).isPresent()
+                && situation
+                        .spec()
+                        .bootstrap()
+                        .filter(Bootstrap.Standby.class::isInstance)
+                        .isPresent();
+    }
+
+    /** True if the user asks for the cut-over of an import, or for the promotion of a standby. */
+    public static boolean isToCutOver(Situation situation) {
+        return situation.spec().bootstrap().filter(Bootstrap::isToCutOver).isPresent();
     }
 
     /** True if the whole cluster is closed. The mover begins anew after a loss, so no lost key is missed. */
@@ -73,6 +89,12 @@ public final class Filling {
                 : BackupSpec.OnShardLoss.WAIT;
     }
 
+    /** True if lost slots get owners that are closed to clients. With a journal they always do, because it must learn of the loss first. */
+    public static boolean closesLostSlots(Situation situation) {
+        return onShardLoss(situation) != BackupSpec.OnShardLoss.EMPTY
+                || situation.spec().keepsJournal();
+    }
+
     /** Returns the end of a sentence about slots whose data is lost, if they simply come back. */
     public static String ifEmpty(String words, Situation situation) {
         boolean empty = onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY && !replacesAllKeys(situation);
@@ -86,7 +108,7 @@ public final class Filling {
      * @param lost true if clients may have written to the slots
      */
     public static boolean mayClaim(Member member, boolean lost, Situation situation) {
-        boolean filled = of(situation).isPresent() || (lost && onShardLoss(situation) != BackupSpec.OnShardLoss.EMPTY);
+        boolean filled = of(situation).isPresent() || (lost && closesLostSlots(situation));
         return (!filled || closes(member, situation)) && mayFollow(member, situation);
     }
 

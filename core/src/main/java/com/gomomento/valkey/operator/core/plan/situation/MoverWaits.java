@@ -11,7 +11,7 @@ public final class MoverWaits {
     /** Returns what a change that is no repair waits for. It would make the mover begin anew. */
     public static Optional<WaitsUntil> obstacleToChange(Situation situation) {
         return Filling.of(situation)
-                .filter(Fill::needsMover)
+                .filter(fill -> fill.needsMover() && (!fill.isStandingBy() || Filling.isToCutOver(situation)))
                 .map(fill -> new WaitsUntil("the " + fill.user().purpose() + " is over"))
                 .or(() -> BackupSources.running(situation)
                         .map(_ -> new WaitsUntil(runningBackup(situation) + " is over")));

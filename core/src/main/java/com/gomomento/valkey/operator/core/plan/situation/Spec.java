@@ -118,6 +118,11 @@ public final class Spec {
         return declared.bootstrap();
     }
 
+    /** True with {@code spec.backup.continuous}. */
+    public boolean keepsJournal() {
+        return backup().filter(BackupSpec::continuous).isPresent();
+    }
+
     /** Returns {@code spec.failover}, with the longer default of a cluster with volumes. */
     public FailoverPolicy failover() {
         return declared.effectiveFailover();

@@ -6,11 +6,13 @@ import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.BackupView;
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.backup.BackupRuns;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.ClusterMetadata;
 import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
@@ -51,13 +53,25 @@ final class BackupHealth {
                 && !draft.fill().replacesAllKeys();
         Optional<Instant> next = next(before.flatMap(BackupSummary::next), view, situation, draft);
         next.filter(situation.now()::isBefore).ifPresent(draft::wakeBy);
+        Optional<Instant> now = Optional.of(situation.now().truncatedTo(ChronoUnit.SECONDS));
         return Optional.of(new BackupSummary(
                 newest.map(Backup::takenOrCreatedAt),
                 newest.map(Backup::name),
                 next,
-                loses
-                        ? Optional.of(situation.now().truncatedTo(ChronoUnit.SECONDS))
-                        : before.flatMap(BackupSummary::lastLoss)));
+                loses ? now : before.flatMap(BackupSummary::lastLoss),
+                empties(situation, draft) ? now : before.flatMap(BackupSummary::lastEmptied),
+                JournalHealth.status(before.flatMap(BackupSummary::continuous), situation, draft)));
+    }
+
+    /** True if lost slots open to clients without the data of the journal. */
+    private static boolean empties(Situation situation, Draft draft) {
+        Optional<Fill> fill = draft.fill().next();
+        if (fill.filter(Fill::isUnfinished).isPresent()) {
+            return false;
+        }
+        return !draft.fill().lost().isEmpty()
+                || (Filling.of(situation).flatMap(Fill::lost).isPresent()
+                        && fill.filter(Fill::replaysJournal).isEmpty());
     }
 
     /** Returns when the next backup is due. A past time stays until its backup exists, or until another backup waits or runs in its place. */
@@ -89,6 +103,12 @@ final class BackupHealth {
         if (spec.fault().isPresent() || view.isEmpty()) {
             return Optional.of(failing("Misconfigured", spec.fault().orElse(BackupView.UNREADABLE)));
         }
+        if (wouldShareFolder(spec, situation)) {
+            return Optional.of(
+                    failing(
+                            "Misconfigured",
+                            "spec.backup.store is the store that this standby follows, so its backups would be refused after a promotion; give it a prefix of its own"));
+        }
         Optional<String> failure = failed(situation);
         if (failure.isPresent()) {
             return Optional.of(failing("Failed", failure.get()));
@@ -104,7 +124,21 @@ final class BackupHealth {
         }
         return overdue(spec, view.get(), situation.now())
                 .or(() -> summary.flatMap(BackupSummary::next).flatMap(due -> missed(due, situation)))
-                .map(sentence -> failing("Overdue", sentence));
+                .map(sentence -> failing("Overdue", sentence))
+                .or(() -> summary.flatMap(BackupSummary::continuous)
+                        .flatMap(journal -> JournalHealth.fault(journal, situation))
+                        .map(sentence -> failing("JournalBehind", sentence)));
+    }
+
+    private static boolean wouldShareFolder(BackupSpec spec, Situation situation) {
+        return Filling.isStandby(situation)
+                && situation
+                        .spec()
+                        .bootstrap()
+                        .flatMap(Bootstrap::fromStore)
+                        .filter(source -> source.store().isSamePlace(spec.store()))
+                        .isPresent()
+                && !BackupRuns.mayWrite(spec.store(), situation);
     }
 
     /** Returns the condition {@code KeysDropped}, until the user has answered it. A loss that the operator has reported needs no second warning. */

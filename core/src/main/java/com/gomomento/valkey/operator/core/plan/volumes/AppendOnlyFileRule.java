@@ -110,11 +110,12 @@ public final class AppendOnlyFileRule implements Rule.Repair {
         long needed = FullSyncMemory.neededForRewrite(member, situation);
         // If no rewrite is due, the usual threshold comes back only when there is memory to spare. Otherwise the
         // threshold would follow every change of the load.
-        boolean putOff = restore(member, situation).isPresent()
-                || FullSyncMemory.lacks(
-                        closed && !Rewrites.isDue(member) ? FullSyncMemory.generous(needed, member) : needed,
-                        member,
-                        situation);
+        boolean putOff =
+                restore(member, situation).filter(fill -> !fill.isStandingBy()).isPresent()
+                        || FullSyncMemory.lacks(
+                                closed && !Rewrites.isDue(member) ? FullSyncMemory.generous(needed, member) : needed,
+                                member,
+                                situation);
         Optional<Volume> volume = situation.volumes().of(member);
         long half = volume.map(Volume::capacityBytes).orElse(0L) / 2;
         return putOff ? Math.max(usual, half) : usual;

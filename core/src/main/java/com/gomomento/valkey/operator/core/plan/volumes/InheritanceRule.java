@@ -3,6 +3,8 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 import com.gomomento.valkey.operator.core.backup.Ancestry;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.JournalTime;
+import com.gomomento.valkey.operator.core.backup.RestoreNames;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.Reason;
@@ -17,6 +19,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -230,10 +233,23 @@ public final class InheritanceRule implements Rule.Repair {
     private static boolean names(Bootstrap asked, Ancestry.Source source) {
         return switch (asked) {
             case Bootstrap.FromStore(Store store, String name)
-            when name.equals(Bootstrap.FromStore.NEWEST) -> store.isSamePlace(source.store());
+            when RestoreNames.isLeftToMover(name) -> store.isSamePlace(source.store()) && mayMean(name, source);
+            case Bootstrap.Standby standby -> standby.promoted() && names(standby.source(), source);
             case Bootstrap.FromFiles files -> files.files().equals(source.files());
             default -> asked.backupName().equals(source.name());
         };
+    }
+
+    /** The mover has chosen a point shortly before the time that was asked for. */
+    private static boolean mayMean(String name, Ancestry.Source source) {
+        Optional<Instant> asked = JournalTime.named(name).flatMap(JournalTime::time);
+        return asked.isEmpty()
+                || source.name()
+                        .flatMap(JournalTime::named)
+                        .flatMap(JournalTime::time)
+                        .filter(point -> !point.isAfter(asked.get())
+                                && point.plusSeconds(2).isAfter(asked.get()))
+                        .isPresent();
     }
 
     private static String formerCluster(Volume volume) {

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.reconcile.access;
 
 import com.gomomento.valkey.operator.core.access.AccessLedger;
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What one step knows about a cluster when it turns to users and certificates.
@@ -72,12 +74,10 @@ record AccessFacts(
         return withoutUsers.orElse(WithoutUsers.OPEN) == WithoutUsers.OPEN;
     }
 
-    /** True if the written spec or the one in force takes backups. */
-    boolean takesBackups() {
-        return declaration
-                .backup()
-                .or(() -> stored.flatMap(valid -> valid.backup()))
-                .isPresent();
+    /** Returns {@code spec.backup} of the written spec and of the one in force. */
+    List<BackupSpec> backups() {
+        return Stream.concat(declaration.backup().stream(), stored.flatMap(valid -> valid.backup()).stream())
+                .toList();
     }
 
     /** True if the ValkeyCluster's spec was edited since it was last found valid. */

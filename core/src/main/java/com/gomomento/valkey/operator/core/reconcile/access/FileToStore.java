@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.reconcile.access;
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.ExporterLogins;
 import com.gomomento.valkey.operator.core.access.PasswordHistory;
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
 import com.gomomento.valkey.operator.core.declare.Password;
@@ -72,8 +73,11 @@ final class FileToStore {
                 .orElse(ExporterLogins.NONE)
                 .next(wanted, inPods, accounts, credentials.operator(), now);
         List<String> lines = new ArrayList<>(clients);
-        if (facts.takesBackups()) {
+        if (!facts.backups().isEmpty()) {
             lines.add(MoverAccess.backupUser(facts));
+        }
+        if (facts.backups().stream().anyMatch(BackupSpec::continuous)) {
+            lines.add(MoverAccess.journalUser(facts));
         }
         exporters.ownUser(accounts).ifPresent(lines::add);
         ClusterDeclaration cluster = facts.declaration();

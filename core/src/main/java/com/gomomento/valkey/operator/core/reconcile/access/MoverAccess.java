@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.reconcile.access;
 
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.ServerUsers;
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.AclUser;
@@ -29,15 +30,26 @@ final class MoverAccess {
         return login(MoverUser.BACKUP, 0, facts) + MoverUser.BACKUP.rights();
     }
 
+    /** Returns the line of the user that follows the servers for a journal. */
+    static String journalUser(AccessFacts facts) {
+        int attempt = facts.published()
+                .flatMap(status -> status.backup())
+                .orElse(BackupSummary.NONE)
+                .journalAttempt();
+        return login(MoverUser.JOURNAL, attempt, facts) + MoverUser.JOURNAL.rights();
+    }
+
     /**
      * Returns the users of a server that is being filled. No file has them: a new pod has no data to hide, and it is closed before it
      * gets any.
      */
     static String closed(String users, Fill fill, AccessFacts facts) {
-        Stream<String> others = restricted(users, rules -> rules + NO_KEYS);
+        Stream<String> others = restricted(users, rules -> rules + NO_KEYS)
+                .filter(line -> !line.startsWith("user " + MoverUser.JOURNAL.username() + " "));
 
-        String rights =
-                fill.lost().isPresent() ? MoverUser.REFILL_RIGHTS : fill.user().rights();
+        String rights = fill.lost().isPresent() && !fill.replaysJournal()
+                ? MoverUser.REFILL_RIGHTS
+                : fill.user().rights();
         String mover = login(fill.user(), fill.attempt().number(), facts) + rights;
         Stream<String> own = fill.user() == MoverUser.IMPORT ? Stream.of(mover, clientRights(users)) : Stream.of(mover);
         return Stream.concat(others, own).collect(Collectors.joining("\n"));

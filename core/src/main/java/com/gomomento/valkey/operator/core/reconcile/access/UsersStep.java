@@ -7,7 +7,6 @@ import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.access.Ruling;
 import com.gomomento.valkey.operator.core.access.ServerUsers;
-import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
 import com.gomomento.valkey.operator.core.declare.Password;
@@ -122,7 +121,9 @@ final class UsersStep {
             return;
         }
         // The mover's password derives from the operator's, so it would have to begin again.
-        if (facts.fill().filter(Fill::needsMover).isPresent()) {
+        if (facts.fill()
+                .filter(fill -> fill.needsMover() && !fill.isStandingBy())
+                .isPresent()) {
             findings.warn(ActionJournal.ACL, "rotation of internal passwords waits for a restore or an import");
             return;
         }

@@ -70,7 +70,7 @@ public final class BackupStep {
     private static boolean needsFreshInputs(BackupAction action) {
         return switch (action) {
             case BackupAction.WriteStatus write -> write.backup().isGood();
-            case BackupAction.Start _, BackupAction.Stop _, BackupAction.CutOver _ -> true;
+            case BackupAction.Start _, BackupAction.Stop _, BackupAction.CutOver _, BackupAction.KeepFrom _ -> true;
             case BackupAction.Create _, BackupAction.Delete _ -> false;
         };
     }
@@ -102,7 +102,7 @@ public final class BackupStep {
                             status.message());
                 }
             }
-            case BackupAction.Create _, BackupAction.Stop _, BackupAction.CutOver _ -> {}
+            case BackupAction.Create _, BackupAction.Stop _, BackupAction.CutOver _, BackupAction.KeepFrom _ -> {}
         }
     }
 }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.backup.RestoreNames;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
@@ -86,7 +87,9 @@ public final class TurningPoints {
                         false,
                         "Restored",
                         "the restore"
-                                + now.backup().map(name -> " of backup " + name).orElse("") + " has ended"
+                                + now.backup()
+                                        .map(name -> " of " + RestoreNames.words(name))
+                                        .orElse("") + " has ended"
                                 + (now.message().isEmpty() ? "" : ": " + now.message())));
     }
 

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
@@ -82,7 +83,14 @@ public final class BackupGoal {
                                         .anyMatch(user -> user.name().equals(MoverUser.RESTORE.username())
                                                 || user.name().equals(MoverUser.IMPORT.username())))
                         .findFirst()
-                        .map(process -> process + " is still closed"));
+                        .map(process -> process + " is still closed"))
+                .or(() -> truth.roster().existing(cluster.uid()).stream()
+                        .filter(process -> process.server()
+                                .report(Set.of(ServerConfig.IMPORT_MODE))
+                                .directives()
+                                .containsValue("yes"))
+                        .findFirst()
+                        .map(process -> process + " is still in import-mode"));
     }
 
     /** Without a cluster of its name, nobody takes a backup or deletes its files. */

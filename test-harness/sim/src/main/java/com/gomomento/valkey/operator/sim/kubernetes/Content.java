@@ -440,7 +440,14 @@ public sealed interface Content {
      * @param cutOver true if it was told to cut over
      * @param report the last line of its log, or how it has ended
      */
-    record MoverPod(MoverTask task, boolean cutOver, MoverReport report) implements Content {}
+    record MoverPod(MoverTask task, boolean cutOver, Optional<Instant> keepsFrom, MoverReport report)
+            implements Content {
+
+        /** Returns a copy with another report. */
+        public MoverPod with(MoverReport other) {
+            return new MoverPod(task, cutOver, keepsFrom, other);
+        }
+    }
 
     /** The Secret with the password of a mover. */
     record MoverLogin(SecretText password) implements Content {}

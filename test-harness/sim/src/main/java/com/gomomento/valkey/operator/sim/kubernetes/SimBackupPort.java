@@ -15,6 +15,7 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.BackupPort;
 import com.gomomento.valkey.operator.sim.mover.MoverProcess;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -74,7 +75,8 @@ final class SimBackupPort implements BackupPort {
                 stored.deadline(),
                 pod.cutOver(),
                 pod.report(),
-                pod.report().equals(MoverProcess.SILENCE));
+                pod.report().equals(MoverProcess.SILENCE),
+                pod.keepsFrom());
     }
 
     @Override
@@ -92,7 +94,12 @@ final class SimBackupPort implements BackupPort {
             case BackupAction.CutOver(Mover mover, boolean asked) ->
                 writer.merge(ObjectKey.mover(key, mover.user()), mover.uid(), content -> {
                     Content.MoverPod pod = (Content.MoverPod) content;
-                    return new Content.MoverPod(pod.task(), asked, pod.report());
+                    return new Content.MoverPod(pod.task(), asked, pod.keepsFrom(), pod.report());
+                });
+            case BackupAction.KeepFrom(Mover mover, Instant time) ->
+                writer.merge(ObjectKey.mover(key, mover.user()), mover.uid(), content -> {
+                    Content.MoverPod pod = (Content.MoverPod) content;
+                    return new Content.MoverPod(pod.task(), pod.cutOver(), Optional.of(time), pod.report());
                 });
         };
     }
@@ -130,7 +137,7 @@ final class SimBackupPort implements BackupPort {
         Optional<Backup> subject = switch (task.job()) {
             case MoverTask.Take take -> Optional.of(take.backup());
             case MoverTask.Delete delete -> Optional.of(delete.backup());
-            case MoverTask.Restore _, MoverTask.Import _ -> Optional.empty();
+            case MoverTask.Restore _, MoverTask.Import _, MoverTask.Journal _ -> Optional.empty();
         };
         return subject.flatMap(backup -> ifChanged(owner.key(), backup)).orElseGet(() -> createPod(owner, task));
     }
@@ -155,7 +162,13 @@ final class SimBackupPort implements BackupPort {
             }
         }
         return switch (writer.create(
-                owner, key, new Content.MoverPod(task, false, MoverReport.of(MoverReport.Stage.STARTING, "")))) {
+                owner,
+                key,
+                new Content.MoverPod(
+                        task,
+                        false,
+                        task.job() instanceof MoverTask.Journal journal ? journal.keepFrom() : Optional.empty(),
+                        MoverReport.of(MoverReport.Stage.STARTING, "")))) {
             case OwnedWriter.Made _ -> new ActionResult.Applied();
             case OwnedWriter.Existed _ -> new ActionResult.AlreadyDone();
             case OwnedWriter.Failed(ActionResult result) -> result;

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
+import java.util.Optional;
 
 /** A mover's connection to the very server that its task names. */
 final class Connection {
@@ -44,15 +45,21 @@ final class Connection {
 
     /** Returns the slots of a primary that are not open, or throws a {@link Failure} if it is no primary. */
     SlotSet slots() {
-        NodeReport.Reachable report = server().report();
+        return wholeSlots(server()).orElseThrow(() -> new Failure("pod " + node.name() + " is no longer a primary"));
+    }
+
+    /** The same for any server; empty if it is no primary. */
+    static Optional<SlotSet> wholeSlots(Server server) {
+        NodeReport.Reachable report = server.report();
         if (report.role() != Role.PRIMARY) {
-            throw new Failure("pod " + node.name() + " is no longer a primary");
+            return Optional.empty();
         }
-        return server.standalone().isPresent()
-                ? SlotSet.ALL
-                : server.ownSlots()
-                        .minus(SlotSet.union(report.self().openSlots().stream()
-                                .map(open -> SlotSet.of(open.slot()))
-                                .toList()));
+        return Optional.of(
+                server.standalone().isPresent()
+                        ? SlotSet.ALL
+                        : server.ownSlots()
+                                .minus(SlotSet.union(report.self().openSlots().stream()
+                                        .map(open -> SlotSet.of(open.slot()))
+                                        .toList())));
     }
 }

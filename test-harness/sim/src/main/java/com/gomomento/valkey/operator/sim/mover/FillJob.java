@@ -2,13 +2,16 @@ package com.gomomento.valkey.operator.sim.mover;
 
 import com.gomomento.valkey.operator.core.backup.BackupFolder;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import com.gomomento.valkey.operator.sim.store.ImportSource;
 import com.gomomento.valkey.operator.sim.store.Sources;
+import com.gomomento.valkey.operator.sim.store.StoredJournal;
 import com.gomomento.valkey.operator.sim.valkey.Reply;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.time.Duration;
@@ -22,9 +25,10 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** Checks or restores a backup, refills some slots from one, or imports a running server. It has one connection to each primary. */
+/** Checks or restores a backup or a time, refills some slots, follows a journal, or imports a running server. It has one connection to each primary. */
 final class FillJob implements Job {
 
+    private static final String FOLLOWED = "followed";
     private static final int KEYS_AT_ONCE = 4;
     private static final Duration FOR_REPLICAS = Duration.ofSeconds(10);
 
@@ -69,7 +73,17 @@ final class FillJob implements Job {
                         this::flush,
                         this::copy,
                         this::finish,
-                        this::syncEachWrite);
+                        this::syncEachWrite,
+                        () -> !replays() || setImportMode("no"));
+            case FOLLOW ->
+                List.of(
+                        this::open,
+                        this::flush,
+                        this::catchUp,
+                        this::follow,
+                        this::promote,
+                        this::finish,
+                        () -> setImportMode("no"));
         };
     }
 
@@ -84,8 +98,10 @@ final class FillJob implements Job {
 
     private boolean read(MoverTask.Restore restore) {
         mover.reachStore();
-        backup = restore.name().map(name -> name.equals(Bootstrap.FromStore.NEWEST) ? newest() : name);
-        backup.flatMap(sources.bucket()::manifest)
+        Optional<JournalTime> time = restore.name().flatMap(JournalTime::named);
+        backup = time.map(this::point)
+                .or(() -> restore.name().map(name -> name.equals(Bootstrap.FromStore.NEWEST) ? newest() : name));
+        backup.flatMap(time.isPresent() ? sources.bucket()::lastManifest : sources.bucket()::manifest)
                 .filter(manifest -> restore.id().map(manifest.id()::equals).orElse(true))
                 .orElseThrow(() -> Failure.refusal("the store has no such backup"))
                 .keys()
@@ -94,6 +110,47 @@ final class FillJob implements Job {
                         unsent.put(name, version);
                     }
                 });
+        return true;
+    }
+
+    /** Worlds have the journals of several clusters in one folder. The one that a standby follows is in no store. */
+    private String point(JournalTime time) {
+        String uid =
+                time.journal().orElseThrow(() -> Failure.refusal("the store has the journals of several clusters"));
+        if (uid.equals(FOLLOWED)) {
+            return time.name();
+        }
+        StoredJournal.Point point = sources.bucket()
+                .journal(uid)
+                .find(time)
+                .orElseThrow(() -> Failure.refusal("the journal lacks that time"));
+        return sources.bucket().name(uid, point.time(), point.keys());
+    }
+
+    private boolean replays() {
+        return job instanceof MoverTask.Restore restore
+                && restore.name().flatMap(JournalTime::named).isPresent();
+    }
+
+    /** A mover that is killed leaves it on. */
+    private boolean setImportMode(String value) {
+        if (!verify()) {
+            return false;
+        }
+        parts.forEach(
+                part -> part.primary().server().configSet(new TreeMap<>(Map.of(ServerConfig.IMPORT_MODE, value))));
+        return true;
+    }
+
+    private boolean promote() {
+        if (!cutOver()) {
+            return false;
+        }
+        backup = Optional.of(sources.bucket()
+                .name(
+                        FOLLOWED,
+                        mover.now(),
+                        sources.importedBy(mover.clusterUid()).keys()));
         return true;
     }
 
@@ -187,10 +244,13 @@ final class FillJob implements Job {
         if (!verify()) {
             return false;
         }
+        if (isChecked()) {
+            mover.reachStore();
+        }
+        if (replays()) {
+            setImportMode("yes");
+        }
         if (refill.isEmpty()) {
-            if (isChecked()) {
-                mover.reachStore();
-            }
             hasDeleted = true;
             for (Part part : parts) {
                 mover.writes(part.primary().server(), true);
@@ -218,7 +278,7 @@ final class FillJob implements Job {
                     .primary()
                     .server();
             long version = unsent.getOrDefault(name, 0L);
-            if (refill.isEmpty() || !server.keys().containsKey(name)) {
+            if (refill.isEmpty() || replays() || !server.keys().containsKey(name)) {
                 mover.writes(server, false);
                 Reply reply = server.write(slot, (int) name, version);
                 if (reply.kind() == Reply.Kind.PAUSED) {
@@ -275,8 +335,9 @@ final class FillJob implements Job {
         return new MoverReport(
                 MoverReport.Stage.COMPLETED,
                 "",
-                new MoverReport.Progress(sent.size(), 0, 0, 0, 0, Optional.empty()),
+                new MoverReport.Progress(sent.size(), 0, 0, 0, 0, Optional.empty(), 0),
                 false,
-                backup);
+                backup,
+                Optional.empty());
     }
 }

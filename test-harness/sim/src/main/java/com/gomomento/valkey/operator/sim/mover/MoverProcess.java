@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.sim.mover;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.check.Truth;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
@@ -38,6 +39,7 @@ public final class MoverProcess {
     private Optional<SecretText> password = Optional.empty();
     private MoverReport report = MoverReport.of(MoverReport.Stage.STARTING, "");
     private BooleanSupplier crawls = () -> false;
+    private Optional<Instant> keepsFrom = Optional.empty();
     private boolean cutOver;
     private boolean frozen;
     private boolean cutOff;
@@ -138,6 +140,7 @@ public final class MoverProcess {
             return;
         }
         cutOver = ((Content.MoverPod) staying.get().content()).cutOver();
+        keepsFrom = ((Content.MoverPod) staying.get().content()).keepsFrom();
         if (truth.api().get(ObjectKey.loginOf(pod.key())).map(Stored::content).orElse(pod.content())
                 instanceof Content.MoverLogin(SecretText mounted)) {
             password = Optional.of(mounted);
@@ -145,11 +148,7 @@ public final class MoverProcess {
     }
 
     private void show(MoverReport seen) {
-        truth.api()
-                .change(
-                        pod.key(),
-                        pod.uid(),
-                        content -> new Content.MoverPod(task, ((Content.MoverPod) content).cutOver(), seen));
+        truth.api().change(pod.key(), pod.uid(), content -> ((Content.MoverPod) content).with(seen));
     }
 
     private void publish() {
@@ -179,6 +178,7 @@ public final class MoverProcess {
         Job work = switch (task.job()) {
             case MoverTask.Take take -> new TakeJob(this, take, sources.bucket());
             case MoverTask.Delete delete -> new DeleteJob(this, delete.backup(), sources.bucket());
+            case MoverTask.Journal journal -> new JournalJob(this, journal, sources.bucket());
             case MoverTask.Restore _, MoverTask.Import _ -> new FillJob(this, task.job(), sources);
         };
         job = Optional.of(work);
@@ -199,9 +199,13 @@ public final class MoverProcess {
     }
 
     void say(MoverReport.Stage stage, String message) {
-        MoverReport next = MoverReport.of(stage, message);
-        if (!next.equals(report)) {
-            report = next;
+        say(MoverReport.of(stage, message));
+    }
+
+    void say(MoverReport next) {
+        boolean news = next.stage() != report.stage() || !next.message().equals(report.message());
+        report = next;
+        if (news) {
             listener.said(this, next);
         }
     }
@@ -235,6 +239,24 @@ public final class MoverProcess {
                 .orElseThrow(() -> new Failure("the mover can't reach pod " + node.name()));
         return password.filter(own -> server.acl().admits(task.job().user().username(), own))
                 .isEmpty();
+    }
+
+    /** No other cluster's servers have its password. */
+    List<Server> serversThatLetItIn() {
+        return truth.network().running().stream()
+                .filter(server -> server.answers()
+                        && password.filter(own ->
+                                        server.acl().admits(task.job().user().username(), own))
+                                .isPresent())
+                .toList();
+    }
+
+    Optional<Instant> keepsFrom() {
+        return keepsFrom;
+    }
+
+    void marks(Server primary, SlotSet slots) {
+        listener.marks(this, primary, slots);
     }
 
     void reachStore() {

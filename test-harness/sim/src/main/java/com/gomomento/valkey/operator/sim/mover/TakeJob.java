@@ -129,7 +129,7 @@ final class TakeJob implements Job {
         return new MoverReport(
                 MoverReport.Stage.COMPLETED,
                 "",
-                new MoverReport.Progress(manifest.keys().size(), 0, 0, 0, 0, Optional.of(manifest.takenAt())),
+                new MoverReport.Progress(manifest.keys().size(), 0, 0, 0, 0, Optional.of(manifest.takenAt()), 0),
                 false);
     }
 

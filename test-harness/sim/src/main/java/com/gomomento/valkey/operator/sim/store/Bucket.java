@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.sim.store;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupFolder;
+import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.backup.Provenance;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -40,6 +41,8 @@ public final class Bucket {
 
     /** The pod of the mover that last began to write, by the UID of the ValkeyBackup. */
     private final Map<String, String> parts = new TreeMap<>();
+
+    private final Map<String, StoredJournal> journals = new TreeMap<>();
 
     private int outages;
 
@@ -80,6 +83,18 @@ public final class Bucket {
     /** Returns the backup that a folder last had, even if it is deleted by now. For checks only. */
     public Optional<Manifest> lastManifest(String name) {
         return Optional.ofNullable(everWritten.get(name));
+    }
+
+    /** Returns the journal of the cluster with this UID, which may have no point. */
+    public StoredJournal journal(String clusterUid) {
+        return journals.computeIfAbsent(clusterUid, _ -> new StoredJournal());
+    }
+
+    /** Returns the exact name of a point of a journal. From now on, {@link #lastManifest} has its keys under that name. */
+    public String name(String clusterUid, Instant time, SortedMap<Long, Long> keys) {
+        String name = new JournalTime(Optional.of(clusterUid), Optional.of(time), true).name();
+        everWritten.put(name, new Manifest(clusterUid, "", Optional.empty(), time, List.of(SlotSet.ALL), keys));
+        return name;
     }
 
     /** Begins to write a backup, and ends every other mover's try. */

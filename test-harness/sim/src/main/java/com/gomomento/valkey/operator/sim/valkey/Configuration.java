@@ -46,6 +46,7 @@ final class Configuration {
             Map.entry(POLICY, Pattern.compile("noeviction|(allkeys|volatile)-[a-z]+")),
             Map.entry("client-output-buffer-limit", Pattern.compile("(\\w+ \\d+ \\d+ \\d+ ?)+")),
             Map.entry(ServerConfig.ON_FAILED_COMMAND, Pattern.compile("ignore|panic|panic-on-replicas")),
+            Map.entry(ServerConfig.IMPORT_MODE, Pattern.compile("yes|no")),
             Map.entry("crash-log-enabled", Pattern.compile("yes|no")),
             Map.entry("use-exit-on-panic", Pattern.compile("yes|no")),
             Map.entry(NO_FAILOVER, Pattern.compile("yes|no")),

@@ -80,7 +80,8 @@ final class BackupScenarios {
                 dice.chance(800) ? Optional.of(new EveryMinute(10 + dice.below(15))) : Optional.empty(),
                 retention(dice),
                 unwrittenIfWait(onShardLoss(dice)),
-                Optional.empty());
+                Optional.empty(),
+                false);
 
         Optional<Bootstrap> bootstrap = switch (dice.below(8)) {
             case 0 -> fromBackup(plan.key());

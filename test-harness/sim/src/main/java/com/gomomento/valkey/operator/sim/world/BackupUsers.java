@@ -3,8 +3,11 @@ package com.gomomento.valkey.operator.sim.world;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.JournalStatus;
+import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
@@ -77,6 +80,13 @@ final class BackupUsers {
                         backup.isGood() && backup.clusterRef().equals(plan.key().name()))
                 .max(Backup.BY_AGE);
         DataSpec data = plan.data();
+        if (world.scenario().has(Trait.JOURNALS)) {
+            data = data.withBackup(spec -> spec.withContinuous(true));
+        }
+        if (world.scenario().has(Trait.STANDBYS) && data.bootstrap().orElse(null) instanceof Bootstrap.Import running) {
+            String latest = JournalTime.latest(Optional.empty()).name();
+            data = data.with(new Bootstrap.Standby(new Bootstrap.FromStore(Bucket.STORE, latest), running.cutOver()));
+        }
         if (newest.isPresent() && world.timeline().nowMillis() > 0 && dice.chance(600)) {
             data = data.with(new Bootstrap.FromBackup(newest.get().name(), Optional.empty()));
         }
@@ -110,6 +120,12 @@ final class BackupUsers {
         } else if (fill.state() == Fill.State.FOLLOWING
                 && data.bootstrap().orElseThrow() instanceof Bootstrap.Import wish) {
             change(cluster, "the cut-over", data.with(new Bootstrap.Import(wish.source(), true)));
+        } else if (fill.isStandingBy() && data.bootstrap().orElseThrow() instanceof Bootstrap.Standby standby) {
+            // A standby is meant to live through faults and changes.
+            if (dice.chance(200)
+                    || world.timeline().nowMillis() > world.scenario().healMillis()) {
+                change(cluster, "the promotion", data.with(new Bootstrap.Standby(standby.source(), true)));
+            }
         } else if (fill.isBootstrapping()
                 && data.bootstrap().orElseThrow() instanceof Bootstrap.FromBackup named
                 && !isGood(cluster, named.name())) {
@@ -173,11 +189,7 @@ final class BackupUsers {
             change(
                     cluster,
                     retention.toString(),
-                    cluster.cluster()
-                            .spec()
-                            .data()
-                            .withBackup(spec -> new BackupSpec(
-                                    spec.store(), spec.schedule(), retention, spec.onShardLoss(), spec.fault())));
+                    cluster.cluster().spec().data().withBackup(spec -> spec.withRetention(retention)));
         }
     }
 
@@ -202,11 +214,7 @@ final class BackupUsers {
         change(
                 cluster,
                 "onShardLoss " + choice,
-                cluster.cluster()
-                        .spec()
-                        .data()
-                        .withBackup(spec ->
-                                new BackupSpec(spec.store(), spec.schedule(), spec.retention(), choice, spec.fault())));
+                cluster.cluster().spec().data().withBackup(spec -> spec.withOnShardLoss(choice)));
     }
 
     /** Ends everything that time alone sets off, because no world would come to rest otherwise. */
@@ -220,12 +228,29 @@ final class BackupUsers {
     }
 
     private static BackupSpec resting(BackupSpec spec) {
-        return new BackupSpec(
-                spec.store(),
-                Optional.empty(),
-                new BackupSpec.Retention(spec.retention().count(), Optional.empty()),
-                spec.onShardLoss(),
-                spec.fault());
+        return spec.withSchedule(Optional.empty())
+                .withRetention(new BackupSpec.Retention(spec.retention().count(), Optional.empty()));
+    }
+
+    /** Turns off each journal that has healed, because its status never rests. Returns a sentence about one that has not. */
+    Optional<String> endJournals() {
+        Instant healed = Timeline.BEGINNING.plusMillis(world.scenario().healMillis());
+        for (Stored cluster : world.truth().clusters()) {
+            DataSpec data = cluster.cluster().spec().data();
+            if (data.backup().filter(BackupSpec::continuous).isPresent()) {
+                Optional<JournalStatus> journal = cluster.cluster()
+                        .status()
+                        .flatMap(status -> status.backup())
+                        .flatMap(BackupSummary::continuous);
+                if (journal.flatMap(JournalStatus::until)
+                        .filter(healed::isBefore)
+                        .isEmpty()) {
+                    return Optional.of("the journal of " + cluster.key() + " has not healed: " + journal);
+                }
+                change(cluster, "no journal", data.withBackup(spec -> spec.withContinuous(false)));
+            }
+        }
+        return Optional.empty();
     }
 
     private void change(Stored cluster, String what, DataSpec data) {

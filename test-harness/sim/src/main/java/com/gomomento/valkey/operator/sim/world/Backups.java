@@ -2,14 +2,17 @@ package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
+import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.check.BackupGoal;
 import com.gomomento.valkey.operator.sim.check.ClosedWhileFilled;
 import com.gomomento.valkey.operator.sim.check.FilledCompletely;
 import com.gomomento.valkey.operator.sim.check.RestoredOnce;
 import com.gomomento.valkey.operator.sim.check.Retention;
+import com.gomomento.valkey.operator.sim.check.WholeJournal;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
@@ -35,6 +38,7 @@ final class Backups implements MoverListener {
     private final BackupGoal goal;
     private final FilledCompletely filled;
     private final RestoredOnce restored;
+    private final WholeJournal journals;
     private final Set<String> scheduled = new TreeSet<>();
     private final Map<String, ObjectKey> lastBackups = new TreeMap<>();
 
@@ -46,6 +50,10 @@ final class Backups implements MoverListener {
         this.filled = new FilledCompletely(
                 world.truth(), sources, world.scenario().memory().evicts());
         this.restored = new RestoredOnce(world.truth(), sources.bucket());
+        this.journals = new WholeJournal(world.truth(), sources.bucket());
+        if (world.scenario().has(Trait.JOURNALS)) {
+            world.invariants().add(journals);
+        }
         world.api().installBackups();
         world.invariants().add(new ClosedWhileFilled(world.truth()));
         world.invariants().add(filled);
@@ -74,7 +82,8 @@ final class Backups implements MoverListener {
 
     /** Returns what is unfinished. Once nothing is, the user asks each cluster for one more backup, which has to be Completed. */
     Optional<String> firstGap() {
-        return goal.firstGap()
+        return users.endJournals()
+                .or(goal::firstGap)
                 .or(() -> world.scenario().clusters().stream()
                         .map(Scenario.ClusterPlan::key)
                         .filter(cluster ->
@@ -138,7 +147,7 @@ final class Backups implements MoverListener {
             if (job instanceof MoverTask.Restore restore
                     && restore.extent() == MoverTask.Extent.CHECK
                     && report.stage() == MoverReport.Stage.COMPLETED) {
-                restored.checked(mover.clusterUid(), restore.name().orElseThrow());
+                restored.checked(mover.clusterUid(), report.backup().orElseThrow());
             }
         }
         if (report.stage() == MoverReport.Stage.COMPLETED) {
@@ -151,8 +160,18 @@ final class Backups implements MoverListener {
         world.roster().find(server.id()).ifPresent(process -> world.invariants().filling(process, flush));
     }
 
+    @Override
+    public void marks(MoverProcess mover, Server primary, SlotSet slots) {
+        journals.marks(mover.clusterUid(), primary, slots);
+    }
+
     private static String work(MoverTask.Job job) {
         return switch (job) {
+            case MoverTask.Restore restore when restore.extent() == MoverTask.Extent.FOLLOW -> "Standby";
+            case MoverTask.Restore restore
+            when restore.extent() == MoverTask.Extent.COPY
+                    && restore.name().flatMap(JournalTime::named).isPresent() ->
+                restore.slots().isEmpty() ? "RestoreOfTime" : "RefillFromJournal";
             case MoverTask.Restore restore when !restore.slots().isEmpty() -> "Refill";
             case MoverTask.Restore restore when restore.extent() == MoverTask.Extent.CHECK -> "Check";
             case MoverTask.Restore restore when restore.extent() == MoverTask.Extent.LIST -> "List";

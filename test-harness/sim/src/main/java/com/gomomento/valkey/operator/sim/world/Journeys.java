@@ -53,7 +53,8 @@ public final class Journeys {
                 Optional.empty(),
                 new BackupSpec.Retention(Optional.of(1), Optional.empty()),
                 BackupSpec.OnShardLoss.RESTORE,
-                Optional.empty());
+                Optional.empty(),
+                false);
         return new Scenario(
                 1,
                 1,

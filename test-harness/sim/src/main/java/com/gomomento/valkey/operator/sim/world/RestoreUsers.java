@@ -1,14 +1,17 @@
 package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.plan.backup.StoreListing;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Users who go back to a backup, change their minds, list the store, and let Git apply their old requests again. */
 final class RestoreUsers {
@@ -59,10 +62,19 @@ final class RestoreUsers {
                         .toList();
                 ask(
                         cluster,
-                        mayNameSource(cluster, dice.chance(100) || names.isEmpty() ? "mistyped" : dice.pick(names)));
+                        mayNameTime(mayNameSource(
+                                cluster, dice.chance(100) || names.isEmpty() ? "mistyped" : dice.pick(names))));
                 mayRegret(cluster);
             }
         }
+    }
+
+    private String mayNameTime(String backup) {
+        if (!world.scenario().has(Trait.JOURNALS) || dice.chance(300)) {
+            return backup;
+        }
+        Instant time = world.timeline().now().minusMillis(dice.below(20_000));
+        return new JournalTime(Optional.empty(), dice.chance(300) ? Optional.empty() : Optional.of(time), false).name();
     }
 
     private String mayNameSource(Stored cluster, String backup) {

@@ -62,7 +62,11 @@ public enum Trait {
     /** With {@link #ONE_OBJECT} and without {@link #SHORT_MANIFEST}, users add, rename and remove the Secret of a further user. */
     USER_SECRETS,
     /** With {@link #RESTORES}, users also ask for backups of the store that a cluster was made from, whether it has one or not. */
-    SOURCE_RESTORES;
+    SOURCE_RESTORES,
+    /** Clusters with backups also keep a journal, and with {@link #RESTORES} users ask for its times. */
+    JOURNALS,
+    /** A cluster that would import another server is a standby instead. */
+    STANDBYS;
 
     /** The traits that every kind of world takes from its seed. */
     static final Set<Trait> OF_SEED = Set.of(
@@ -80,7 +84,9 @@ public enum Trait {
             SERVICES_FILL,
             ADDRESS_DELETED,
             HIBERNATION,
-            USER_SECRETS);
+            USER_SECRETS,
+            JOURNALS,
+            STANDBYS);
 
     /** Returns the traits of a scenario that names none. The ranges keep each seed the world that it was when a trait was added. */
     static Set<Trait> of(long seed) {
@@ -138,6 +144,12 @@ public enum Trait {
         }
         if (seed >= 11_300_000 && seed % 41 < 20) {
             traits.add(SOURCE_RESTORES);
+        }
+        if (seed >= 11_400_000 && seed % 43 < 28) {
+            traits.add(JOURNALS);
+        }
+        if (seed >= 11_400_000 && seed % 47 < 28) {
+            traits.add(STANDBYS);
         }
         return traits;
     }

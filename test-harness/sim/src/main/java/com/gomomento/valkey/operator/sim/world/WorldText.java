@@ -222,7 +222,8 @@ final class WorldText {
                         number(words, "keep").map(Long::intValue),
                         number(words, "max-age").map(Duration::ofSeconds)),
                 named(BackupSpec.OnShardLoss.values(), words.getOrDefault("backups", "")),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     private static long number(Map<String, String> words, String name, long simplest) {

@@ -27,7 +27,12 @@ final class RotateAfterALoss implements Planning {
         ClusterStatus said = plan.status();
         Optional<BackupSummary> oblivious = said.backup()
                 .map(summary -> new BackupSummary(
-                        summary.lastSuccess(), summary.lastBackup(), summary.next(), Optional.empty()));
+                        summary.lastSuccess(),
+                        summary.lastBackup(),
+                        summary.next(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()));
         ClusterStatus told = said.with().backup(oblivious).build();
         return new Plan(plan.actions(), told, plan.requeueAfter(), plan.reasons(), plan.events(), plan.ledger());
     }

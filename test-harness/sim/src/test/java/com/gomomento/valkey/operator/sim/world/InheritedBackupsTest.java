@@ -37,7 +37,8 @@ class InheritedBackupsTest {
                     Optional.empty(),
                     new BackupSpec.Retention(Optional.of(1), Optional.empty()),
                     BackupSpec.OnShardLoss.RESTORE,
-                    Optional.empty())),
+                    Optional.empty(),
+                    false)),
             Optional.empty(),
             0);
     private static final DataSpec WITH_VOLUMES = REFILLS.withStorage(Optional.of(Storage.of("1Gi")));

@@ -50,7 +50,12 @@ class NewestBackupTest {
     void aBackupFromUnderALossIsNotTheNewest() {
         World world = world(
                 FROM_NEWEST.withBackup(spec -> new BackupSpec(
-                        spec.store(), spec.schedule(), spec.retention(), BackupSpec.OnShardLoss.EMPTY, spec.fault())),
+                        spec.store(),
+                        spec.schedule(),
+                        spec.retention(),
+                        BackupSpec.OnShardLoss.EMPTY,
+                        spec.fault(),
+                        false)),
                 4);
         at(1, world, () -> backUp(world));
         at(2, world, () -> {

@@ -86,7 +86,8 @@ class RestoresTest {
                 Optional.empty(),
                 BackupSpec.Retention.FOR_EVER,
                 BackupSpec.OnShardLoss.EMPTY,
-                Optional.empty());
+                Optional.empty(),
+                false);
         Scenario.ClusterPlan plan = new Scenario.ClusterPlan(
                 KEY, "9.1.2", 2, variant % 2, Reach.DEFAULT, new DataSpec(Optional.of(backups), Optional.empty(), 0));
         World world = new World(new Scenario(variant, 1 + variant / 2, 3, List.of(plan), List.of(), 90_000), false);

@@ -1,0 +1,149 @@
+package com.gomomento.valkey.operator.core.plan.backup;
+
+import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.Mover;
+import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.backup.MoverTask;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.backup.Store;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.Hibernation;
+import com.gomomento.valkey.operator.core.plan.situation.Shard;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps one mover running for the journal of {@code spec.backup.continuous}. The store has all its state, so any mover can go on where the
+ * last one has ended. No rule waits for this mover.
+ */
+public final class JournalRuns {
+
+    /** A mover that has ended stays until it is this old. So one that has run for long is replaced at once, and one that can't work is not. */
+    private static final Duration BETWEEN_FAILURES = Duration.ofSeconds(10);
+
+    private static final Duration BETWEEN_REFUSALS = Duration.ofMinutes(1);
+
+    private JournalRuns() {}
+
+    /** Returns the next writes. */
+    public static List<BackupAction> actions(Situation situation) {
+        Optional<Mover> any = situation.cluster().kubernetes().backups().mover(MoverUser.JOURNAL);
+        boolean wanted = isWanted(situation) && !QuotaRoom.isNeededOfJournal(situation);
+        if (any.isEmpty()) {
+            return wanted
+                    ? task(situation).<BackupAction>map(BackupAction.Start::new).stream()
+                            .toList()
+                    : List.of();
+        }
+        Mover mover = any.get();
+        if (!wanted || mover(situation).isEmpty() || isOver(mover, situation)) {
+            return Movers.stop(mover, situation.now()).stream().toList();
+        }
+        return Expiry.ofJournal(situation)
+                .filter(time -> mover.isAtWork() && !mover.keepsFrom().equals(Optional.of(time)))
+                .<BackupAction>map(time -> new BackupAction.KeepFrom(mover, time))
+                .stream()
+                .toList();
+    }
+
+    /** True if the cluster has data that clients may change. */
+    public static boolean isWanted(Situation situation) {
+        return situation.spec().keepsJournal()
+                && situation.formed()
+                && !Filling.replacesAllKeys(situation)
+                && !Hibernation.isReached(situation)
+                && !situation.metadata().deleting();
+    }
+
+    /** Returns the mover, if it has the task that a new one would get. */
+    public static Optional<Mover> mover(Situation situation) {
+        return situation
+                .cluster()
+                .kubernetes()
+                .backups()
+                .mover(MoverUser.JOURNAL)
+                .filter(mover -> token(situation).equals(Optional.of(mover.token())));
+    }
+
+    /** Returns why Kubernetes has lately refused a mover. */
+    public static Optional<String> refusal(Situation situation) {
+        return BackupWords.refusal(BackupAction.Start.key(MoverUser.JOURNAL), situation.ledger());
+    }
+
+    private static boolean isOver(Mover mover, Situation situation) {
+        MoverReport report = mover.reportAt(situation.now());
+        Duration pause = report.stage() == MoverReport.Stage.REFUSED ? BETWEEN_REFUSALS : BETWEEN_FAILURES;
+        return report.isFinal() && (mover.deadline().isPresent() || !situation.isRecent(mover.createdAt(), pause));
+    }
+
+    /** The servers are no part of it, because the mover finds new ones by itself. */
+    private static Optional<String> token(Situation situation) {
+        return situation
+                .spec()
+                .backup()
+                .flatMap(spec -> situation
+                        .cluster()
+                        .kubernetes()
+                        .credentials()
+                        .map(credentials -> "journal-"
+                                + Fingerprint.of(
+                                                spec.store().toString(),
+                                                closed(situation).toString(),
+                                                situation
+                                                        .spec()
+                                                        .moverResources()
+                                                        .toString(),
+                                                MoverUser.JOURNAL
+                                                        .password(
+                                                                credentials.operator(),
+                                                                summary(situation)
+                                                                        .journalAttempt())
+                                                        .sha256Hex())
+                                        .hex()));
+    }
+
+    private static BackupSummary summary(Situation situation) {
+        return situation
+                .cluster()
+                .published()
+                .flatMap(status -> status.backup())
+                .orElse(BackupSummary.NONE);
+    }
+
+    private static SlotSet closed(Situation situation) {
+        return Filling.of(situation).flatMap(Fill::lost).map(Fill.Lost::slots).orElse(SlotSet.EMPTY);
+    }
+
+    /** One server that lets the mover in is enough. */
+    private static Optional<MoverTask> task(Situation situation) {
+        List<Shard> open = situation.shards().values().stream()
+                .filter(shard -> !Filling.closes(shard.id(), situation)
+                        && shard.owner()
+                                .filter(owner -> Filling.hasUsers(owner, situation))
+                                .isPresent())
+                .toList();
+        Store store = situation.spec().backup().orElseThrow().store();
+        BackupSummary summary = summary(situation);
+        return token(situation)
+                .filter(_ -> !open.isEmpty())
+                .map(token -> new MoverShards(open)
+                        .task(
+                                token,
+                                new MoverTask.Journal(
+                                        store,
+                                        DataHistory.provenance(store, situation),
+                                        BackupRuns.mayWrite(store, situation),
+                                        summary.lastEmptied(),
+                                        closed(situation),
+                                        Expiry.ofJournal(situation)),
+                                summary.journalAttempt(),
+                                situation));
+    }
+}

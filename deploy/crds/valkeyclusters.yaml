@@ -1495,10 +1495,10 @@ spec:
                             !has(self.time) && !(has(self.follow) && self.follow)
                             || !has(self.backupRef) && !has(self.files) && !(has(self.newest) && self.newest)
                             && (!has(self.name) || self.name.matches('^journal_[A-Za-z0-9-]{1,64}$'))
-                          message: time and follow read a journal, so leave out backupRef, newest and files; name may only be a journal's folder, such as journal_UID
+                          message: with time or follow, backupRef, newest and files cannot be set, and name must be a journal's folder, such as journal_UID
                         - rule: "!has(self.follow) || !self.follow || !has(self.time) || self.time.lowerAscii() == 'latest'"
                           fieldPath: .time
-                          message: a standby follows the latest time, so leave out time, or set follow to false
+                          message: with follow, time may only be Latest; leave out time, or set follow to false
                         - rule: "has(self.store) || has(self.backupRef) || !has(self.name) && !has(self.files) && !(has(self.newest) && self.newest) && !has(self.time) && !has(self.follow)"
                           fieldPath: .store
                           message: with name, newest, files, time or follow, store must be set

@@ -328,6 +328,19 @@ class Plugin(unittest.TestCase):
         self.given(copy | {"hibernate": True}, {})
         self.run_plugin("restore", "orders", "--from-source", "--yes", fails="orders hibernates")
 
+    def test_restore_takes_a_time_in_any_usual_spelling_and_status_names_the_gaps(self) -> None:
+        for time, name in ("latest", "@latest"), ("2027-03-01 10:30+01:00", "@2027-03-01T10:30+01:00"):
+            said = self.run_plugin("restore", "orders", "--time", time, "--yes", "--no-wait")
+            self.assertEqual(f"This replaces all data of shop/orders with the data of {time}.", said[0])
+            self.assertIn(f"restore={name} 1 ", (self.folder / "calls").read_text().splitlines()[-1])
+        self.run_plugin("restore", "orders", "--time=10:30", "--yes", fails="--time is '10:30', allowed is Latest")
+        self.run_plugin("restore", "orders", "monday", "--time=Latest", "--yes", fails="but not both")
+        self.given(STORE, {"backup": {"continuous": {"from": "01:00", "until": "04:00", "gaps": [{"from": "02:00", "until": "02:01"}]}},
+                           "restore": {"state": "Following", "backup": "@Latest", "reached": "03:59", "lagSeconds": 4}})
+        said = self.run_plugin("status", "orders")
+        self.assertIn("Journal: from 01:00 until 04:00, a gap from 02:00 until 02:01", said)
+        self.assertIn("Restore: Following, the data is of 03:59, 4 s behind", said)
+
     def test_no_command_takes_the_mover_for_a_server(self) -> None:
         server = {"name": "orders-f0000", "shard": 0, "role": "primary", "ready": True}
         self.given({"replicasPerShard": 1}, {"state": "Active", "nodes": [server]},

@@ -470,6 +470,41 @@ tests:
       - expr: *ValkeyBackupOverdue
         eval_time: 77m
         exp_samples: []
+  - name: a gap in a journal
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_journal_gap_end{namespace="shop",cluster_name="cache",from="00:01",until="00:02"}'
+        values: _ _ 120x80
+    promql_expr_test:
+      - expr: &ValkeyJournalGap count(ALERTS{alertname="ValkeyJournalGap",alertstate="firing",from="00:01",until="00:02"})
+        eval_time: 3m
+        exp_samples: [{value: 1}]
+      - expr: *ValkeyJournalGap
+        eval_time: 63m
+        exp_samples: []
+  - name: a standby that follows for half an hour, loses its source, and is promoted
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_created{namespace="shop",cluster_name="cache"}'
+        values: 0x45
+      - series: 'valkey_cluster_state{namespace="shop",cluster_name="cache",state="Creating"}'
+        values: 1x45
+      - series: 'valkey_cluster_restore_state{namespace="shop",cluster_name="cache",state="Following"}'
+        values: 1x45
+      - series: 'valkey_cluster_standby{namespace="shop",cluster_name="cache"}'
+        values: 1x40 0x5
+      - series: 'valkey_cluster_restore_reached{namespace="shop",cluster_name="cache"}'
+        values: 0+60x30 1800x15
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing"})
+        eval_time: 31m
+        exp_samples: []
+      - expr: &ValkeyStandbyBehind count(ALERTS{alertname="ValkeyStandbyBehind",alertstate="firing"})
+        eval_time: 36m
+        exp_samples: [{value: 1}]
+      - expr: *ValkeyStandbyBehind
+        eval_time: 42m
+        exp_samples: []
   - name: a refused restore that is corrected
     interval: 1m
     input_series:

@@ -335,7 +335,7 @@ command_bench() {
     ensure_jdk25
     if grep -qi 'needs no instance' "$ROOT/test-harness/bench/$name"; then
         export_server_roots
-        if grep -q VALKEY_OPERATOR_IT_RCLONE "$ROOT/test-harness/bench/$name"; then
+        if grep -q start_store "$ROOT/test-harness/bench/$name"; then
             ensure_conda "$MINIO"
             ensure_conda "$RCLONE"
             VALKEY_OPERATOR_IT_RCLONE=$(conda_folder "$RCLONE")/bin/rclone

@@ -13,16 +13,16 @@ refused:
     because: restore has several of backupRef, name, newest and files, but only one of them may be set
   - spec: {bootstrap: {restore: {newest: true}}}
     field: spec.bootstrap.restore.store
-    because: with name, newest or files, store must be set
+    because: with name, newest, files, time or follow, store must be set
   - spec: {bootstrap: {restore: {store: {s3: {bucket: b}}}}}
     field: spec.bootstrap.restore
-    because: restore has none of backupRef, name, newest and files; set one of them
+    because: restore has none of backupRef, name, newest, files, time and follow; set one of them
   - spec: {bootstrap: {restore: {store: {s3: {bucket: b}}, name: monday, files: [dump.rdb]}}}
     field: spec.bootstrap.restore
     because: restore has several of backupRef, name, newest and files, but only one of them may be set
   - spec: {bootstrap: {restore: {name: monday}}}
     field: spec.bootstrap.restore.store
-    because: with name, newest or files, store must be set
+    because: with name, newest, files, time or follow, store must be set
   - spec: {bootstrap: {restore: {backupRef: monday, store: {s3: {bucket: b}}}}}
     field: spec.bootstrap.restore.store
     because: with backupRef, store must be left out, because a ValkeyBackup knows its store

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
 
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
@@ -76,6 +78,31 @@ class BackupFieldsTest {
 
         assertThat(spec.retention()).isEqualTo(BackupSpec.Retention.FOR_EVER);
         assertThat(spec.fault().orElseThrow()).contains("maxAge is '" + text + "', allowed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "time, latest, @Latest",
+        "time, 2027-03-01 10:30+01:00, @2027-03-01T09:30:00Z",
+        "time, 2027-03-01t09:30:00.5z, @2027-03-01T09:30:00.500Z",
+        "name, journal_7d0e-3f6a, 7d0e-3f6a@Latest",
+    })
+    void readsTimes(String field, String text, String name) {
+        assertThat(restore(Map.of(field, text)).backupName()).contains(name);
+    }
+
+    @Test
+    void readsAStandbyAndRefusesADayThatDoesNotExist() {
+        assertThat(restore(Map.of("follow", true))).isInstanceOf(Bootstrap.Standby.class).matches(standby -> !standby.isToCutOver());
+        assertThat(restore(Map.of("follow", false))).matches(Bootstrap::isToCutOver);
+        assertThat(restore(Map.of("follow", false, "name", "monday"))).isInstanceOf(Bootstrap.FromStore.class);
+        assertThatThrownBy(() -> restore(Map.of("time", "2027-02-30T00:00:00Z"))).hasMessageContaining("time is '2027-02-30T00:00:00Z', allowed is");
+    }
+
+    private static Bootstrap restore(Map<String, Object> fields) {
+        Map<String, Object> restore = new HashMap<>(fields);
+        restore.put("store", Map.of("s3", Map.of("bucket", "b")));
+        return BackupFields.bootstrap(Fields.root(Map.of("bootstrap", Map.of("restore", restore)))).orElseThrow();
     }
 
     @Test

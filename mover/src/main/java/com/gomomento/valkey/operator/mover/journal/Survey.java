@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.mover.journal;
 
+import java.util.Comparator;
+import java.util.stream.Collectors;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeLine;
@@ -33,6 +35,9 @@ final class Survey implements AutoCloseable {
     /** After this time, an address that is silent and that no server names may belong to somebody else's pod. */
     private static final Duration REMEMBERED = Duration.ofSeconds(15);
 
+    /** Each of n servers lists all n, so only some lists are read whole in a round. */
+    private static final int LISTS_IN_A_ROUND = 3;
+
     private final Cluster cluster;
     private final Cluster.Node model;
     private final Map<String, Probe> probes = new ConcurrentHashMap<>();
@@ -53,6 +58,11 @@ final class Survey implements AutoCloseable {
         if (probes.isEmpty()) {
             throw new Failure("no server of the cluster answers the journal's mover any more: " + lastFault);
         }
+        probes.values().stream()
+                .filter(probe -> probe.answer.isPresent())
+                .sorted(Comparator.comparing(probe -> probe.listedAt))
+                .limit(LISTS_IN_A_ROUND)
+                .forEach(probe -> probe.listedAt = now);
         CompletableFuture.allOf(
                         probes.values().stream().map(probe -> probe.ask(now)).toArray(CompletableFuture<?>[]::new))
                 .completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
@@ -80,6 +90,7 @@ final class Survey implements AutoCloseable {
         private CompletableFuture<Void> asking = CompletableFuture.completedFuture(null);
         private volatile Optional<Connection> connection = Optional.empty();
         private volatile Optional<Server> answer = Optional.empty();
+        private volatile Instant listedAt = Instant.MIN;
         private volatile long heardAt = System.nanoTime();
 
         Probe(Cluster.Node node) {
@@ -113,6 +124,13 @@ final class Survey implements AutoCloseable {
 
         /** A server that is full refuses a transaction. So the slots are read before and after the offset, and count if they are whole both times. */
         private Server readSharded(Connection open, Instant now) throws IOException {
+            boolean lists = answer.isEmpty() || listedAt.equals(now);
+            if (!lists && !answer.get().isPrimary()) {
+                Info info = Info.read(open, "replication");
+                if (!info.is("role", "master")) {
+                    return server(answer.get().node().id(), info, SlotSet.EMPTY, 0, now);
+                }
+            }
             open.send("CLUSTER", "NODES");
             open.send("INFO", "replication");
             open.send("CLUSTER", "NODES");
@@ -120,16 +138,20 @@ final class Survey implements AutoCloseable {
             String before = open.read().text();
             Info info = Info.parse(open.read().text());
             String after = open.read().text();
-            ClusterNodes nodes = ClusterNodes.parse(after);
-            NodeLine myself = nodes.myself();
-            NodeLine earlier =
-                    before.equals(after) ? myself : ClusterNodes.parse(before).myself();
-            nodes.nodes().stream()
-                    .filter(line -> line.link().equals("connected"))
-                    .forEach(line -> line.ip().ifPresent(Survey.this::learn));
+            if (lists) {
+                ClusterNodes.parse(after).nodes().stream()
+                        .filter(line -> line.link().equals("connected"))
+                        .forEach(line -> line.ip().ifPresent(Survey.this::learn));
+            }
+            NodeLine myself = myself(after);
+            NodeLine earlier = myself(before);
             SlotSet whole =
                     myself.slots().minus(myself.open()).and(earlier.slots().minus(earlier.open()));
             return server(myself.id(), info, whole, myself.epoch(), now);
+        }
+
+        private static NodeLine myself(String nodes) throws IOException {
+            return ClusterNodes.parse(nodes.lines().filter(line -> line.contains("myself")).collect(Collectors.joining("\n"))).myself();
         }
 
         /** Without epochs, the primary that has started last is taken for the later one. */

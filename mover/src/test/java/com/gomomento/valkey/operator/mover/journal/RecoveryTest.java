@@ -157,6 +157,55 @@ class RecoveryTest {
         IntStream.range(0, SECONDS).mapToObj(START::plusSeconds).forEach(this::assertRestores);
     }
 
+    /** A standby's bytes, which it takes back after a failover has lost them. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aStandbyHasTheBytesOfEachFileWhileOldOnesExpire(long seed) {
+        Random random = new Random(seed);
+        begin(0);
+        Pruning pruning = new Pruning(folder, recording, () -> {});
+        Tail tail = new Tail(JournalTime.latest(Optional.of("uid")), store, START);
+        List<Place> have = List.of();
+        byte[] replayed = new byte[0];
+        int forkedAt = 0;
+        for (int second = 0; second <= SECONDS; second++) {
+            byte[] bytes = new byte[1 + random.nextInt(100)];
+            random.nextBytes(bytes);
+            write(bytes);
+            if (second % 20 == 0) {
+                snapshot(second);
+                forkedAt = stream.length;
+            } else if (random.nextInt(9) == 0) {
+                forkedAt = Math.max(forkedAt, stream.length - random.nextInt(400));
+                stream = Arrays.copyOf(stream, forkedAt);
+                id = "heir of second " + second;
+                recording.fork(track, position());
+            }
+            round(second);
+            if (second % 20 == 10) {
+                pruning.step(START.plusSeconds(second - 10));
+            }
+            // For a while the standby is away, and the files that it would need expire.
+            if (second < 30 || second > 55) {
+                tail.look(true);
+                Recovery step = tail.next(have, Optional.empty()).orElseThrow();
+                Recovery.Part part = step.parts().getFirst();
+                byte[] expected = Objects.requireNonNull(truth.get(step.reached()));
+                ByteArrayOutputStream next = new ByteArrayOutputStream();
+                next.writeBytes(part.base().isEmpty() ? replayed : Arrays.copyOf(expected, (int) part.start().offset()));
+                step.read((_, more) -> next.write(more.array(), more.arrayOffset() + more.position(), more.remaining()));
+                replayed = next.toByteArray();
+                have = List.of(new Place(part.mark(), 0));
+                assertThat(replayed).as("second %d", second).isEqualTo(expected);
+            }
+        }
+        recording.seal();
+
+        assertThat(folder.firstNumber().orElseThrow()).isGreaterThan(20);
+        IntStream.range(80, SECONDS).mapToObj(START::plusSeconds).forEach(this::assertRestores);
+        assertThatThrownBy(() -> assertRestores(START.plusSeconds(78))).hasMessageContaining("allowed is " + START.plusSeconds(80));
+    }
+
     @Test
     void anIdleClusterWritesAFileAMinuteAndAWriteIsStoredWithinThreeSeconds() {
         begin(0);
@@ -164,7 +213,7 @@ class RecoveryTest {
             write("*1\r\n$4\r\nPING\r\n".getBytes(StandardCharsets.US_ASCII));
             round(second);
         }
-        assertThat(folder.lastNumber()).hasValue(10);
+        assertThat(folder.lastNumber()).hasValue(11);
 
         write(new byte[] {1});
         round(600);
@@ -200,6 +249,6 @@ class RecoveryTest {
         }
         assertRestores(START.plusSeconds(3));
         Files.write(file, Chunk.pack("{\"format\": 2}".getBytes(StandardCharsets.UTF_8)));
-        assertThatThrownBy(() -> folder.read(last)).hasMessageContaining("has format 2");
+        assertThatThrownBy(() -> to(Optional.empty())).hasMessageContaining("has format 2");
     }
 }

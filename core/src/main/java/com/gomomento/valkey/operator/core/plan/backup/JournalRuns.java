@@ -131,8 +131,10 @@ public final class JournalRuns {
                 .toList();
         Store store = situation.spec().backup().orElseThrow().store();
         BackupSummary summary = summary(situation);
+        if (open.isEmpty()) {
+            return Optional.empty();
+        }
         return token(situation)
-                .filter(_ -> !open.isEmpty())
                 .map(token -> new MoverShards(open)
                         .task(
                                 token,

@@ -28,11 +28,11 @@ final class Tally implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final List<String> TAGS =
-            IntStream.range(0, 6).mapToObj(number -> "{" + number + "}").toList();
+            IntStream.range(0, 6).mapToObj(number -> "tally" + number).toList();
 
     /** A step depends only on its number, so one that a failover has lost comes out the same again. */
     private static final String STEP = """
-            local t, n = KEYS[1], redis.call('INCR', KEYS[1])
+            local t, n = '{' .. KEYS[1] .. '}', redis.call('INCR', KEYS[1])
             redis.call('RPUSH', t .. 'list', n)
             redis.call('LTRIM', t .. 'list', -40, -1)
             redis.call('SADD', t .. 'set', n % 97)
@@ -47,10 +47,10 @@ final class Tally implements AutoCloseable {
 
     /** Returns the number of the last step, and a digest. */
     private static final String READ = """
-            local t = KEYS[1]
+            local t = '{' .. KEYS[1] .. '}'
             local set = redis.call('SMEMBERS', t .. 'set')
             table.sort(set)
-            return (redis.call('GET', t) or 0) .. ' ' .. redis.sha1hex(cjson.encode({
+            return (redis.call('GET', KEYS[1]) or 0) .. ' ' .. redis.sha1hex(cjson.encode({
                 set, redis.call('LRANGE', t .. 'list', 0, -1), redis.call('ZRANGE', t .. 'rank', 0, -1, 'WITHSCORES'),
                 redis.call('HMGET', t .. 'hash', 0, 1, 2, 3, 4), redis.call('XRANGE', t .. 'stream', '-', '+'),
                 redis.call('BITCOUNT', t .. 'bits'), redis.call('GET', t .. 'other'), redis.call('EXPIRETIME', t .. 'other')}))""";

@@ -1,28 +1,30 @@
 package com.gomomento.valkey.operator.core.plan;
 
-import com.gomomento.valkey.operator.core.backup.JournalStatus;
-import com.gomomento.valkey.operator.core.scene.Scene;
-import com.gomomento.valkey.operator.core.backup.Mover;
-import org.junit.jupiter.api.Test;
-import java.time.Duration;
-import java.util.List;
-import com.gomomento.valkey.operator.core.backup.Bootstrap;
-import com.gomomento.valkey.operator.core.backup.MoverUser;
-import com.gomomento.valkey.operator.core.backup.BackupSummary;
-import com.gomomento.valkey.operator.core.backup.MoverTask;
-import com.gomomento.valkey.operator.core.backup.JournalTimes;
-import com.gomomento.valkey.operator.core.backup.Span;
-import com.gomomento.valkey.operator.core.backup.Backups;
-import com.gomomento.valkey.operator.core.backup.BackupSpec;
-import java.util.Optional;
-import com.gomomento.valkey.operator.core.model.SecretText;
-import com.gomomento.valkey.operator.core.backup.BackupAction;
-import com.gomomento.valkey.operator.core.backup.RestoreRequest;
-import java.time.Instant;
-import com.gomomento.valkey.operator.core.model.ClusterState;
-import com.gomomento.valkey.operator.core.backup.MoverReport;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
+import com.gomomento.valkey.operator.core.backup.Backups;
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.backup.JournalStatus;
+import com.gomomento.valkey.operator.core.backup.JournalTimes;
+import com.gomomento.valkey.operator.core.backup.Mover;
+import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
+import com.gomomento.valkey.operator.core.backup.MoverTask;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.backup.RestoreRequest;
+import com.gomomento.valkey.operator.core.backup.Span;
+import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
 /** What the operator does for a journal and for a standby. The test plays their movers. */
 class JournalTest extends RestoreRequestFixture {
 
@@ -36,7 +38,12 @@ class JournalTest extends RestoreRequestFixture {
     }
 
     private void follow(Instant until, String message) {
-        world.report(new MoverReport(Stage.FOLLOWING, message, MoverReport.Progress.NONE, false, Optional.empty(),
+        world.report(new MoverReport(
+                Stage.FOLLOWING,
+                message,
+                MoverReport.Progress.NONE,
+                false,
+                Optional.empty(),
                 Optional.of(new JournalTimes(new Span(FROM, until), List.of()))));
         world.step();
     }
@@ -46,11 +53,18 @@ class JournalTest extends RestoreRequestFixture {
     }
 
     private Mover mover(MoverUser user) {
-        return world.movers.stream().filter(mover -> mover.user() == user).findFirst().orElseThrow();
+        return world.movers.stream()
+                .filter(mover -> mover.user() == user)
+                .findFirst()
+                .orElseThrow();
     }
 
     private void finish(MoverUser user, Optional<String> backup) {
-        world.movers.set(world.movers.indexOf(mover(user)), mover(user).with(new MoverReport(Stage.COMPLETED, "", MoverReport.Progress.NONE, false, backup, Optional.empty())));
+        world.movers.set(
+                world.movers.indexOf(mover(user)),
+                mover(user)
+                        .with(new MoverReport(
+                                Stage.COMPLETED, "", MoverReport.Progress.NONE, false, backup, Optional.empty())));
         world.steps(8);
     }
 
@@ -105,10 +119,17 @@ class JournalTest extends RestoreRequestFixture {
         world.backups.add(Backups.good("newest", world.scene.uid, 1));
         world.backups.replaceAll(backup -> Backups.annotated(backup, true));
 
+        keepJournal(
+                BackupSpec.OnShardLoss.WAIT,
+                new BackupSpec.Retention(Optional.of(4), Optional.of(Duration.ofHours(10))));
+        assertThat(mover(MoverUser.JOURNAL).keepsFrom()).isEmpty();
+
         keepJournal(BackupSpec.OnShardLoss.WAIT, new BackupSpec.Retention(Optional.of(2), Optional.empty()));
         assertThat(mover(MoverUser.JOURNAL).keepsFrom()).contains(Scene.NOW.minus(Duration.ofHours(5)));
 
-        keepJournal(BackupSpec.OnShardLoss.WAIT, new BackupSpec.Retention(Optional.empty(), Optional.of(Duration.ofMinutes(1))));
+        keepJournal(
+                BackupSpec.OnShardLoss.WAIT,
+                new BackupSpec.Retention(Optional.empty(), Optional.of(Duration.ofMinutes(1))));
         assertThat(mover(MoverUser.JOURNAL).keepsFrom()).contains(Scene.NOW.minus(Duration.ofHours(1)));
     }
 
@@ -158,7 +179,8 @@ class JournalTest extends RestoreRequestFixture {
         loseAllPods();
 
         assertThat(world.job(MoverTask.Journal.class).lastEmptied()).isPresent();
-        assertThat(world.tasks.getLast().servers().orElseThrow().password().reveal()).isNotEqualTo(before.reveal());
+        assertThat(world.tasks.getLast().servers().orElseThrow().password().reveal())
+                .isNotEqualTo(before.reveal());
     }
 
     @Test
@@ -166,7 +188,8 @@ class JournalTest extends RestoreRequestFixture {
         Bootstrap.FromStore source = new Bootstrap.FromStore(BackupScene.STORE, "@Latest");
         BackupScene standby = BackupScene.copying(new Bootstrap.Standby(source, false));
         standby.backupSpec = Optional.of(BackupSpec.of(BackupScene.STORE));
-        standby.report(new MoverReport(Stage.FOLLOWING, "", new MoverReport.Progress(0, 0, 0, 0, 0, Optional.of(FROM), 3), false));
+        standby.report(new MoverReport(
+                Stage.FOLLOWING, "", new MoverReport.Progress(0, 0, 0, 0, 0, Optional.of(FROM), 3), false));
         ClusterStatus following = standby.step().status();
         assertThat(following.message()).contains("set spec.bootstrap.restore.follow to false");
         assertThat(following.condition("BackupFailing").orElseThrow().message()).contains("a prefix of its own");

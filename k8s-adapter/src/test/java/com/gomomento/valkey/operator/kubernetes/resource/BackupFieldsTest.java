@@ -1,12 +1,12 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
 
-import com.gomomento.valkey.operator.core.backup.Bootstrap;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Store;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,16 +93,20 @@ class BackupFieldsTest {
 
     @Test
     void readsAStandbyAndRefusesADayThatDoesNotExist() {
-        assertThat(restore(Map.of("follow", true))).isInstanceOf(Bootstrap.Standby.class).matches(standby -> !standby.isToCutOver());
+        assertThat(restore(Map.of("follow", true)))
+                .isInstanceOf(Bootstrap.Standby.class)
+                .matches(standby -> !standby.isToCutOver());
         assertThat(restore(Map.of("follow", false))).matches(Bootstrap::isToCutOver);
         assertThat(restore(Map.of("follow", false, "name", "monday"))).isInstanceOf(Bootstrap.FromStore.class);
-        assertThatThrownBy(() -> restore(Map.of("time", "2027-02-30T00:00:00Z"))).hasMessageContaining("time is '2027-02-30T00:00:00Z', allowed is");
+        assertThatThrownBy(() -> restore(Map.of("time", "2027-02-30T00:00:00Z")))
+                .hasMessageContaining("time is '2027-02-30T00:00:00Z', allowed is");
     }
 
     private static Bootstrap restore(Map<String, Object> fields) {
         Map<String, Object> restore = new HashMap<>(fields);
         restore.put("store", Map.of("s3", Map.of("bucket", "b")));
-        return BackupFields.bootstrap(Fields.root(Map.of("bootstrap", Map.of("restore", restore)))).orElseThrow();
+        return BackupFields.bootstrap(Fields.root(Map.of("bootstrap", Map.of("restore", restore))))
+                .orElseThrow();
     }
 
     @Test

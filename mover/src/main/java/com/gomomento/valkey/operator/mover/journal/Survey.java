@@ -1,7 +1,5 @@
 package com.gomomento.valkey.operator.mover.journal;
 
-import java.util.Comparator;
-import java.util.stream.Collectors;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeLine;
@@ -16,12 +14,14 @@ import com.gomomento.valkey.operator.mover.wire.Position;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Asks all servers of the cluster once a round. It learns of new pods from the servers themselves, so the mover outlives rolling updates. */
@@ -151,7 +151,10 @@ final class Survey implements AutoCloseable {
         }
 
         private static NodeLine myself(String nodes) throws IOException {
-            return ClusterNodes.parse(nodes.lines().filter(line -> line.contains("myself")).collect(Collectors.joining("\n"))).myself();
+            return ClusterNodes.parse(nodes.lines()
+                            .filter(line -> line.contains("myself"))
+                            .collect(Collectors.joining("\n")))
+                    .myself();
         }
 
         /** Without epochs, the primary that has started last is taken for the later one. */

@@ -192,8 +192,12 @@ class RecoveryTest {
                 Recovery.Part part = step.parts().getFirst();
                 byte[] expected = Objects.requireNonNull(truth.get(step.reached()));
                 ByteArrayOutputStream next = new ByteArrayOutputStream();
-                next.writeBytes(part.base().isEmpty() ? replayed : Arrays.copyOf(expected, (int) part.start().offset()));
-                step.read((_, more) -> next.write(more.array(), more.arrayOffset() + more.position(), more.remaining()));
+                next.writeBytes(
+                        part.base().isEmpty()
+                                ? replayed
+                                : Arrays.copyOf(expected, (int) part.start().offset()));
+                step.read(
+                        (_, more) -> next.write(more.array(), more.arrayOffset() + more.position(), more.remaining()));
                 replayed = next.toByteArray();
                 have = List.of(new Place(part.mark(), 0));
                 assertThat(replayed).as("second %d", second).isEqualTo(expected);
@@ -203,7 +207,8 @@ class RecoveryTest {
 
         assertThat(folder.firstNumber().orElseThrow()).isGreaterThan(20);
         IntStream.range(80, SECONDS).mapToObj(START::plusSeconds).forEach(this::assertRestores);
-        assertThatThrownBy(() -> assertRestores(START.plusSeconds(78))).hasMessageContaining("allowed is " + START.plusSeconds(80));
+        assertThatThrownBy(() -> assertRestores(START.plusSeconds(78)))
+                .hasMessageContaining("allowed is " + START.plusSeconds(80));
     }
 
     @Test

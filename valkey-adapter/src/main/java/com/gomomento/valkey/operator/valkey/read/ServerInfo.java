@@ -26,7 +26,8 @@ record ServerInfo(InfoText fields, Optional<LoadedModules> modules) {
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
     /** The lag is a difference of whole seconds, so that of a healthy replica is 0 or 1. A mover names no port, and is no replica. */
-    private static final Pattern IN_TOUCH = Pattern.compile("port=[1-9]\\d{0,4},state=online,offset=\\d{1,19},lag=[012](,|$)");
+    private static final Pattern IN_TOUCH =
+            Pattern.compile("port=[1-9]\\d{0,4},state=online,offset=\\d{1,19},lag=[012](,|$)");
 
     private static final int MOST_MODULES = 64;
     private static final int LONGEST_NAME = 64;

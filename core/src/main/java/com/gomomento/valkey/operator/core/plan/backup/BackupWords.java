@@ -72,7 +72,10 @@ final class BackupWords {
 
     /** Returns a name for a backup, for a journal, or for the plain files that a cluster began with. */
     static String source(Optional<String> backup, List<String> files) {
-        return backup.map(name -> JournalTime.named(name).isPresent() ? "the journal" : "backup " + name)
+        return backup.map(name -> JournalTime.named(name)
+                        .map(named -> "the journal"
+                                + named.time().map(time -> " at " + time).orElse(""))
+                        .orElse("backup " + name))
                 .orElseGet(() -> "the first restore (" + Count.of(files.size(), "RDB file") + ")");
     }
 

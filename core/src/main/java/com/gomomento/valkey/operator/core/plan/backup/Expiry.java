@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.BackupView;
+import com.gomomento.valkey.operator.core.backup.JournalStatus;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
@@ -61,8 +62,8 @@ public final class Expiry {
      */
     static Optional<Instant> ofJournal(Situation situation) {
         BackupSpec spec = situation.spec().backup().orElseThrow();
-        if (spec.retention().equals(BackupSpec.Retention.FOR_EVER)
-                || situation.cluster().published().filter(Expiry::mayExpire).isEmpty()) {
+        Optional<ClusterStatus> status = situation.cluster().published().filter(Expiry::mayExpire);
+        if (status.isEmpty()) {
             return Optional.empty();
         }
         Optional<Instant> oldest = Optional.empty();
@@ -72,16 +73,25 @@ public final class Expiry {
                 .kubernetes()
                 .backups()
                 .good(situation.metadata().uid())) {
-            if (newer >= spec.retention().count().orElse(Integer.MAX_VALUE)
-                    || (newer > 0 && isTooOld(backup, spec.retention(), situation.now()))) {
-                break;
+            if (newer > 0 && isTooOld(backup.takenOrCreatedAt(), spec.retention(), situation.now())) {
+                return oldest;
             }
             if (backup.status().origin().orElseThrow().store().isSamePlace(spec.store())) {
                 oldest = Optional.of(backup.takenOrCreatedAt());
                 newer += Backup.isUndoName(backup.name()) ? 0 : 1;
             }
+            if (spec.retention().count().equals(Optional.of(newer))) {
+                return oldest;
+            }
         }
-        return oldest;
+        // The times before the first backup stay until they are too old, too.
+        boolean tooOld = status.get()
+                .backup()
+                .flatMap(BackupSummary::continuous)
+                .flatMap(JournalStatus::times)
+                .filter(times -> isTooOld(times.all().from(), spec.retention(), situation.now()))
+                .isPresent();
+        return tooOld ? oldest : Optional.empty();
     }
 
     private static Stream<Backup> expired(
@@ -99,15 +109,15 @@ public final class Expiry {
                 .toList();
         return IntStream.range(0, counted.size())
                 .filter(i -> retention.count().filter(count -> i >= count).isPresent()
-                        || isTooOld(counted.get(i), retention, now))
+                        || isTooOld(counted.get(i).takenOrCreatedAt(), retention, now))
                 .mapToObj(counted::get)
                 .filter(backup -> good.stream()
                         .anyMatch(other ->
                                 other.note().original().isEmpty() && Backup.BY_AGE.compare(other, backup) > 0));
     }
 
-    private static boolean isTooOld(Backup backup, BackupSpec.Retention retention, Instant now) {
-        Optional<Instant> end = retention.maxAge().map(backup.takenOrCreatedAt()::plus);
+    private static boolean isTooOld(Instant time, BackupSpec.Retention retention, Instant now) {
+        Optional<Instant> end = retention.maxAge().map(time::plus);
         return end.filter(now::isAfter).isPresent();
     }
 

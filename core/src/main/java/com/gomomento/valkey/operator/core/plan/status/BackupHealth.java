@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
@@ -63,7 +64,7 @@ final class BackupHealth {
                 JournalHealth.status(before.flatMap(BackupSummary::continuous), situation, draft)));
     }
 
-    /** True if lost slots open to clients without the data of the journal. */
+    /** True if lost slots open to clients without the data of the cluster's own journal. */
     private static boolean empties(Situation situation, Draft draft) {
         Optional<Fill> fill = draft.fill().next();
         if (fill.filter(Fill::isUnfinished).isPresent()) {
@@ -71,7 +72,11 @@ final class BackupHealth {
         }
         return !draft.fill().lost().isEmpty()
                 || (Filling.of(situation).flatMap(Fill::lost).isPresent()
-                        && fill.filter(Fill::replaysJournal).isEmpty());
+                        && fill.flatMap(Fill::backup)
+                                .flatMap(JournalTime::named)
+                                .flatMap(JournalTime::journal)
+                                .filter(situation.metadata().uid()::equals)
+                                .isEmpty());
     }
 
     /** Returns when the next backup is due. A past time stays until its backup exists, or until another backup waits or runs in its place. */

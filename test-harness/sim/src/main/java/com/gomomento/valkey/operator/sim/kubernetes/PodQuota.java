@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.sim.Timeline;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -16,9 +18,13 @@ final class PodQuota {
     private long limit = Long.MAX_VALUE;
     private boolean tight;
 
-    private record Size(int shards, int replicas) {
+    /** The mover of a journal or of a standby never ends, so the manual asks for room for it. */
+    private record Size(int shards, int replicas, boolean lastingMover) {
         Size max(Size other) {
-            return new Size(Math.max(shards, other.shards), Math.max(replicas, other.replicas));
+            return new Size(
+                    Math.max(shards, other.shards),
+                    Math.max(replicas, other.replicas),
+                    lastingMover || other.lastingMover);
         }
     }
 
@@ -35,7 +41,14 @@ final class PodQuota {
         tight = true;
         api.listen(change -> {
             if (change.object().content() instanceof Content.Cluster cluster) {
-                Size size = new Size(cluster.shards(), cluster.spec().replicasPerShard());
+                DataSpec data = cluster.spec().data();
+                Size size = new Size(
+                        cluster.shards(),
+                        cluster.spec().replicasPerShard(),
+                        data.backup().filter(BackupSpec::continuous).isPresent()
+                                || data.bootstrap()
+                                        .filter(Bootstrap.Standby.class::isInstance)
+                                        .isPresent());
                 sizes.merge(change.object().key().name(), size, Size::max);
             }
         });
@@ -53,7 +66,7 @@ final class PodQuota {
         }
         long room = 1
                 + sizes.values().stream()
-                        .mapToLong(size -> size.shards() * (1L + size.replicas()))
+                        .mapToLong(size -> size.shards() * (1L + size.replicas()) + (size.lastingMover() ? 1 : 0))
                         .sum();
         return movers() + readers() + servers() >= room ? OptionalLong.of(room) : OptionalLong.empty();
     }

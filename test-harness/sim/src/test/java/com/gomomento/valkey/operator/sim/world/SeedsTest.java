@@ -107,6 +107,13 @@ class SeedsTest {
 
     @Test
     @Tag("long")
+    void noneOfTheSeedsWithJournalsFails() {
+        assertThat(Themes.run(80, seed -> Scenarios.drawBackups(seed + 11_400_000)))
+                .contains("mover Standby COMPLETED", "mover RefillFromJournal COMPLETED", "mover Journal FAILED");
+    }
+
+    @Test
+    @Tag("long")
     void noneOfTheFirstSeedsWithVolumesFails() {
         assertThat(failures(LongStream.rangeClosed(1, 4), Scenarios::drawVolumes))
                 .isEmpty();

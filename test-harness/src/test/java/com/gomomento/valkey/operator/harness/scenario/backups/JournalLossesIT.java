@@ -87,6 +87,8 @@ class JournalLossesIT {
         String first = s3.keys("shop/journal_").getFirst();
         journal.awaitNow();
         journal.backups().take("monday", journal.cluster());
+        assertThat(s3.keys(first)).as("the times before the first backup").isNotEmpty();
+        journal.backups().take("tuesday", journal.cluster());
         Patience.until(
                 LIMIT,
                 "the first file and the snapshot to expire",

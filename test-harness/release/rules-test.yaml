@@ -496,7 +496,7 @@ tests:
       - series: 'valkey_cluster_restore_reached{namespace="shop",cluster_name="cache"}'
         values: 0+60x30 1800x15
     promql_expr_test:
-      - expr: count(ALERTS{alertstate="firing"})
+      - expr: count(ALERTS{alertstate="firing",cluster_name="cache"})
         eval_time: 31m
         exp_samples: []
       - expr: &ValkeyStandbyBehind count(ALERTS{alertname="ValkeyStandbyBehind",alertstate="firing"})

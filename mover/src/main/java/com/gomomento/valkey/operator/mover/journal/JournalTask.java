@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.manifest.StoredBackups;
 import com.gomomento.valkey.operator.mover.store.Store;
 import com.gomomento.valkey.operator.mover.task.Cluster;
+import com.gomomento.valkey.operator.mover.task.Heap;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.task.Sleep;
@@ -78,10 +79,12 @@ public final class JournalTask {
             uploads.await();
         });
         progress.phase(Stage.FOLLOWING);
+        Heap heap = new Heap();
         while (true) {
             long next = System.nanoTime() + ROUND.toNanos();
             round(survey);
             workers.check();
+            heap.collectIfDue();
             progress.message(Stream.concat(Stream.of(uploads.fault()), bases.faults().stream())
                     .filter(text -> !text.isEmpty())
                     .collect(Collectors.joining("; ")));

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.mover.journal.Tail;
 import com.gomomento.valkey.operator.mover.store.Store;
 import com.gomomento.valkey.operator.mover.task.Deadline;
 import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Heap;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.task.Sleep;
@@ -109,6 +110,7 @@ public final class StandbyTask {
     private CompletableFuture<Optional<Step>> follow(Tail tail) {
         Optional<CompletableFuture<Optional<Step>>> pending = Optional.empty();
         Deadline next = Deadline.in(Duration.ZERO);
+        Heap heap = new Heap();
         while (!task.isCutOverAsked()) {
             if (pending.isEmpty() && next.hasPassed()) {
                 next = Deadline.in(BETWEEN_LOOKS);
@@ -120,6 +122,7 @@ public final class StandbyTask {
                 next = take(pending.orElseThrow(), tail) ? next : Deadline.in(AFTER_REFUSAL);
                 pending = Optional.empty();
                 progress.message(fault);
+                heap.collectIfDue();
             }
             progress.lagSeconds(
                     Math.max(0, Duration.between(state.reached(), Instant.now()).toSeconds()));

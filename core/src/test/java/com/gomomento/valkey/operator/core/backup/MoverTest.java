@@ -53,7 +53,7 @@ class MoverTest {
     void theUsersHaveTheNamesOfTheSecurityModel() {
         assertThat(MoverUser.values())
                 .extracting(MoverUser::username)
-                .containsExactly("_operator-backup", "_operator-restore", "_operator-import");
+                .containsExactly("_operator-backup", "_operator-restore", "_operator-import", "_operator-journal");
     }
 
     @Test

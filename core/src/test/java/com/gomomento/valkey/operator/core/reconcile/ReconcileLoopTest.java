@@ -297,6 +297,7 @@ class ReconcileLoopTest extends StepFixture {
                                 "cluster-link-sendbuf-limit",
                                 "cluster-node-timeout",
                                 "cluster-preferred-endpoint-type",
+                                "import-mode",
                                 "maxclients",
                                 "maxmemory-clients",
                                 "min-io-threads-avoid-copy-reply",

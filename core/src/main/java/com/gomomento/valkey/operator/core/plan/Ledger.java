@@ -366,4 +366,9 @@ public record Ledger(
      * @param perSecond the average over the second or more before that
      */
     public record Writes(long changes, Instant countedAt, long perSecond) {}
+
+    /** Returns why Kubernetes has lately refused the write with this key, as a clause. */
+    public Optional<String> whyRefused(String key) {
+        return Optional.ofNullable(refusals.get(key)).map(refusal -> "could not " + key + ": " + refusal.reason());
+    }
 }

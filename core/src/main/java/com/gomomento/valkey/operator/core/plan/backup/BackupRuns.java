@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.plan.backup;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupAction;
-import com.gomomento.valkey.operator.core.backup.BackupFolder;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.backup.Mover;
@@ -10,7 +9,6 @@ import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.Store;
-import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
@@ -138,7 +136,9 @@ public final class BackupRuns {
             write(backup, pending(backup.status(), "the backup starts once " + obstacle.get()));
             return false;
         }
-        String message = BackupWords.refusal(BackupAction.Start.key(MoverUser.BACKUP), situation.ledger())
+        String message = situation
+                .ledger()
+                .whyRefused(BackupAction.Start.key(MoverUser.BACKUP))
                 .orElse("starting the mover");
         if (backup.status().origin().isEmpty()) {
             BackupStatus.Origin origin = new BackupStatus.Origin(
@@ -167,27 +167,10 @@ public final class BackupRuns {
     private MoverTask.Take take(Backup backup) {
         Store store = Expiry.store(backup, situation.spec());
         return new MoverTask.Take(
-                store, backup, DataHistory.provenance(backup, store, situation), mayWrite(store, situation));
-    }
-
-    /** False if a mover must first find out that the folder is not another cluster's. */
-    public static boolean mayWrite(Store store, Situation situation) {
-        ClusterKey key = situation.metadata().key();
-        boolean shares = situation
-                .metadata()
-                .annotation(BackupFolder.SHARE)
-                .map(String::strip)
-                .equals(Optional.of(key.namespace() + "/" + key.name()));
-        // This spares the mover the manifests of the whole folder at each backup.
-        boolean hasWritten = situation
-                .cluster()
-                .kubernetes()
-                .backups()
-                .good(situation.metadata().uid())
-                .stream()
-                .anyMatch(own -> !Backup.isUndoName(own.name())
-                        && own.status().origin().orElseThrow().store().isSamePlace(store));
-        return shares || hasWritten;
+                store,
+                backup,
+                DataHistory.provenance(backup, store, situation),
+                DataHistory.mayWrite(store, situation));
     }
 
     private void follow(Backup backup, Mover mover) {

@@ -5,7 +5,6 @@ import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.model.SlotSet;
-import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
@@ -89,11 +88,5 @@ final class BackupWords {
         long seconds = Math.max(0, Duration.between(takenAt, loss).toSeconds());
         String age = seconds < 120 ? seconds + " s" : seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h";
         return ", which was taken at " + takenAt + ", at most " + age + " before the loss";
-    }
-
-    /** Returns why the API server has lately refused an action. */
-    static Optional<String> refusal(String key, Ledger ledger) {
-        return Optional.ofNullable(ledger.refusals().get(key))
-                .map(refusal -> "could not " + key + ": " + refusal.reason());
     }
 }

@@ -176,7 +176,7 @@ public final class FillRule implements Rule.Repair {
         boolean soon = !idles && (fill.needsMover() || fill.attempt().retryAt().isPresent());
         draft.wakeWithin(soon ? POLL : POLL.multipliedBy(5));
         Stream.of(BackupAction.Start.key(fill.user()), BackupAction.CutOver.KEY)
-                .flatMap(key -> BackupWords.refusal(key, situation.ledger()).stream())
+                .flatMap(key -> situation.ledger().whyRefused(key).stream())
                 .forEach(sentence -> draft.because(Reason.Kind.REFUSED, sentence));
         if (draft.reasons().stream().anyMatch(reason -> reason.text().equals(fill.message()))) {
             return;

@@ -2,17 +2,14 @@ package com.gomomento.valkey.operator.core.plan.backup;
 
 import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
-import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.Store;
-import com.gomomento.valkey.operator.core.model.Fingerprint;
-import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
-import com.gomomento.valkey.operator.core.plan.situation.Hibernation;
+import com.gomomento.valkey.operator.core.plan.situation.Journaling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
@@ -35,7 +32,7 @@ public final class JournalRuns {
     /** Returns the next writes. */
     public static List<BackupAction> actions(Situation situation) {
         Optional<Mover> any = situation.cluster().kubernetes().backups().mover(MoverUser.JOURNAL);
-        boolean wanted = isWanted(situation) && !QuotaRoom.isNeededOfJournal(situation);
+        boolean wanted = Journaling.isWanted(situation) && !QuotaRoom.isNeededOfJournal(situation);
         if (any.isEmpty()) {
             return wanted
                     ? task(situation).<BackupAction>map(BackupAction.Start::new).stream()
@@ -43,7 +40,7 @@ public final class JournalRuns {
                     : List.of();
         }
         Mover mover = any.get();
-        if (!wanted || mover(situation).isEmpty() || isOver(mover, situation)) {
+        if (!wanted || Journaling.mover(situation).isEmpty() || isOver(mover, situation)) {
             return Movers.stop(mover, situation.now()).stream().toList();
         }
         return Expiry.ofJournal(situation)
@@ -53,72 +50,10 @@ public final class JournalRuns {
                 .toList();
     }
 
-    /** True if the cluster has data that clients may change. */
-    public static boolean isWanted(Situation situation) {
-        return situation.spec().keepsJournal()
-                && situation.formed()
-                && !Filling.replacesAllKeys(situation)
-                && !Hibernation.isReached(situation)
-                && !situation.metadata().deleting();
-    }
-
-    /** Returns the mover, if it has the task that a new one would get. */
-    public static Optional<Mover> mover(Situation situation) {
-        return situation
-                .cluster()
-                .kubernetes()
-                .backups()
-                .mover(MoverUser.JOURNAL)
-                .filter(mover -> token(situation).equals(Optional.of(mover.token())));
-    }
-
-    /** Returns why Kubernetes has lately refused a mover. */
-    public static Optional<String> refusal(Situation situation) {
-        return BackupWords.refusal(BackupAction.Start.key(MoverUser.JOURNAL), situation.ledger());
-    }
-
     private static boolean isOver(Mover mover, Situation situation) {
         MoverReport report = mover.reportAt(situation.now());
         Duration pause = report.stage() == MoverReport.Stage.REFUSED ? BETWEEN_REFUSALS : BETWEEN_FAILURES;
         return report.isFinal() && (mover.deadline().isPresent() || !situation.isRecent(mover.createdAt(), pause));
-    }
-
-    /** The servers are no part of it, because the mover finds new ones by itself. */
-    private static Optional<String> token(Situation situation) {
-        return situation
-                .spec()
-                .backup()
-                .flatMap(spec -> situation
-                        .cluster()
-                        .kubernetes()
-                        .credentials()
-                        .map(credentials -> "journal-"
-                                + Fingerprint.of(
-                                                spec.store().toString(),
-                                                closed(situation).toString(),
-                                                situation
-                                                        .spec()
-                                                        .moverResources()
-                                                        .toString(),
-                                                MoverUser.JOURNAL
-                                                        .password(
-                                                                credentials.operator(),
-                                                                summary(situation)
-                                                                        .journalAttempt())
-                                                        .sha256Hex())
-                                        .hex()));
-    }
-
-    private static BackupSummary summary(Situation situation) {
-        return situation
-                .cluster()
-                .published()
-                .flatMap(status -> status.backup())
-                .orElse(BackupSummary.NONE);
-    }
-
-    private static SlotSet closed(Situation situation) {
-        return Filling.of(situation).flatMap(Fill::lost).map(Fill.Lost::slots).orElse(SlotSet.EMPTY);
     }
 
     /** One server that lets the mover in is enough. */
@@ -130,20 +65,20 @@ public final class JournalRuns {
                                 .isPresent())
                 .toList();
         Store store = situation.spec().backup().orElseThrow().store();
-        BackupSummary summary = summary(situation);
+        BackupSummary summary = Journaling.summary(situation);
         if (open.isEmpty()) {
             return Optional.empty();
         }
-        return token(situation)
+        return Journaling.token(situation)
                 .map(token -> new MoverShards(open)
                         .task(
                                 token,
                                 new MoverTask.Journal(
                                         store,
                                         DataHistory.provenance(store, situation),
-                                        BackupRuns.mayWrite(store, situation),
+                                        DataHistory.mayWrite(store, situation),
                                         summary.lastEmptied(),
-                                        closed(situation),
+                                        Journaling.closed(situation),
                                         Expiry.ofJournal(situation)),
                                 summary.journalAttempt(),
                                 situation));

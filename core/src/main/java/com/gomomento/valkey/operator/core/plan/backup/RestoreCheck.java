@@ -141,7 +141,9 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
             return request.in(
                     RestoreRequest.State.CHECKING,
                     what
-                            + BackupWords.refusal(BackupAction.Start.key(MoverUser.BACKUP), situation.ledger())
+                            + situation
+                                    .ledger()
+                                    .whyRefused(BackupAction.Start.key(MoverUser.BACKUP))
                                     .map(refusal -> "; " + refusal)
                                     .orElse(
                                             BackupSources.running(situation).isPresent()

@@ -70,7 +70,9 @@ record RestoreStart(RestoreRequest request, Situation situation) {
                             next.attempt().number(), next.attempt().inputs(), 0, Optional.empty())),
                     draft);
         }
-        String detail = BackupWords.refusal(BackupAction.Start.key(MoverUser.RESTORE), situation.ledger())
+        String detail = situation
+                .ledger()
+                .whyRefused(BackupAction.Start.key(MoverUser.RESTORE))
                 .orElse(after.message().isEmpty() ? source.what() + ", starting the mover" : after.message());
         return next.in(RestoreRequest.State.BACKING_UP, "clients can only read; " + detail);
     }

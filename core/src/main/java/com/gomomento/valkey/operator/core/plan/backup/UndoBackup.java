@@ -68,7 +68,7 @@ public record UndoBackup(RestoreRequest request, Situation situation) {
         return Optional.of(progress(
                 request,
                 backup.map(known -> known.status().message())
-                        .or(() -> BackupWords.refusal(BackupAction.Create.KEY, situation.ledger()))
+                        .or(() -> situation.ledger().whyRefused(BackupAction.Create.KEY))
                         .orElse("")));
     }
 

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.backup.Ancestry;
 import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.BackupFolder;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
@@ -12,6 +13,7 @@ import com.gomomento.valkey.operator.core.backup.RestoreNames;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.volume.Volume;
@@ -237,5 +239,25 @@ public final class DataHistory {
                 ancestry.ancestors().stream().filter(kept::contains).toList(),
                 ancestry.source(),
                 ancestry.replacedAt());
+    }
+
+    /** False if a mover must first find out that the folder is not another cluster's. */
+    public static boolean mayWrite(Store store, Situation situation) {
+        ClusterKey key = situation.metadata().key();
+        boolean shares = situation
+                .metadata()
+                .annotation(BackupFolder.SHARE)
+                .map(String::strip)
+                .equals(Optional.of(key.namespace() + "/" + key.name()));
+        // This spares the mover the manifests of the whole folder at each backup.
+        boolean hasWritten = situation
+                .cluster()
+                .kubernetes()
+                .backups()
+                .good(situation.metadata().uid())
+                .stream()
+                .anyMatch(own -> !Backup.isUndoName(own.name())
+                        && own.status().origin().orElseThrow().store().isSamePlace(store));
+        return shares || hasWritten;
     }
 }

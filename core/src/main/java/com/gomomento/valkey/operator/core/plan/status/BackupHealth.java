@@ -13,7 +13,6 @@ import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
-import com.gomomento.valkey.operator.core.plan.backup.BackupRuns;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.ClusterMetadata;
 import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
@@ -143,7 +142,7 @@ final class BackupHealth {
                         .flatMap(Bootstrap::fromStore)
                         .filter(source -> source.store().isSamePlace(spec.store()))
                         .isPresent()
-                && !BackupRuns.mayWrite(spec.store(), situation);
+                && !DataHistory.mayWrite(spec.store(), situation);
     }
 
     /** Returns the condition {@code KeysDropped}, until the user has answered it. A loss that the operator has reported needs no second warning. */

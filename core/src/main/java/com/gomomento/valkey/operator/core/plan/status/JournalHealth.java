@@ -1,11 +1,13 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
+import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.backup.JournalStatus;
 import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.Span;
-import com.gomomento.valkey.operator.core.plan.backup.JournalRuns;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.situation.Journaling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.port.Journal;
 import java.time.Duration;
@@ -31,13 +33,18 @@ final class JournalHealth {
                 .location(JournalTime.FOLDER + situation.metadata().uid());
         JournalStatus last = before.filter(known -> known.location().equals(location))
                 .orElseGet(() -> new JournalStatus(location, Optional.empty(), ""));
-        if (!JournalRuns.isWanted(situation)) {
+        if (!Journaling.isWanted(situation)) {
             return Optional.of(new JournalStatus(location, last.times(), ""));
         }
-        JournalStatus next = JournalRuns.mover(situation)
+        JournalStatus next = Journaling.mover(situation)
                 .map(mover -> with(mover.reportAt(situation.now()), last))
                 .orElseGet(() -> new JournalStatus(
-                        location, last.times(), JournalRuns.refusal(situation).orElse(last.message())));
+                        location,
+                        last.times(),
+                        situation
+                                .ledger()
+                                .whyRefused(BackupAction.Start.key(MoverUser.JOURNAL))
+                                .orElse(last.message())));
         lastGap(next)
                 .filter(gap -> !lastGap(last).equals(Optional.of(gap)))
                 .ifPresent(gap -> draft.tell(
@@ -67,7 +74,7 @@ final class JournalHealth {
 
     /** Returns a sentence if the store lacks the writes of the last minutes. */
     static Optional<String> fault(JournalStatus status, Situation situation) {
-        if (!JournalRuns.isWanted(situation)) {
+        if (!Journaling.isWanted(situation)) {
             return Optional.empty();
         }
         String why = status.message().isEmpty() ? "" : ": " + status.message();

@@ -36,7 +36,7 @@ region() {
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyCluster
 metadata: {name: orders}
-spec: {mode: Standalone, resources: {cpu: 250m, memory: 256Mi}, storage: {size: 1Gi}, $2}
+spec: {mode: Standalone, configRef: small, storage: {size: 1Gi}, $2}
 EOF
 }
 

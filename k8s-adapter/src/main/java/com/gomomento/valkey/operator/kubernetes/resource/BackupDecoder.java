@@ -112,7 +112,8 @@ final class BackupDecoder {
                         count(fill, "totalBytes"),
                         count(fill, "lagBytes"),
                         count(fill, "crossSlotCommands"),
-                        fill.time("takenAt").or(() -> fill.time("reached")),
+                        Stream.concat(fill.time("takenAt").stream(), fill.time("reached").stream())
+                                .findFirst(),
                         count(fill, "lagSeconds")),
                 fill.has("inPlace") ? Optional.of(inPlace(fill.object("inPlace"))) : Optional.empty());
     }

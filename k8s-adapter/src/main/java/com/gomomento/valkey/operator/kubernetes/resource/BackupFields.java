@@ -143,11 +143,13 @@ final class BackupFields {
         Optional<String> name = restore.text("name").or(() -> newest);
         List<String> files = restore.texts("files");
         Optional<Store> store = restore.has("store") ? Optional.of(store(restore)) : Optional.empty();
+        boolean follows = restore.flag("follow");
+        Optional<String> time = restore.text("time");
         if (backupRef.isPresent()) {
             return new Bootstrap.FromBackup(backupRef.get(), restore.text("serviceAccountName"));
         }
-        boolean ofJournal = restore.has("time")
-                || restore.flag("follow")
+        boolean ofJournal = time.isPresent()
+                || follows
                 || (restore.has("follow") && name.isEmpty() && files.isEmpty())
                 || name.filter(folder -> folder.startsWith(JournalTime.FOLDER)).isPresent();
         if (ofJournal && store.isPresent()) {

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.access.Validity;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.JournalStatus;
+import com.gomomento.valkey.operator.core.backup.JournalTimes;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
+import com.gomomento.valkey.operator.core.backup.Span;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.declare.AppliedConfig;
 import com.gomomento.valkey.operator.core.declare.Catalog;
@@ -64,6 +67,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Compares the shipped schemas with the code. The integration tests check them in a real API server. */
 class SchemaTest {
+    private static final Span SPAN = new Span(Instant.EPOCH, Instant.EPOCH.plusSeconds(1));
 
     /** Fields in the schemas that this version doesn't read. They are for people. */
     private static final List<String> NOT_READ = List.of(
@@ -102,8 +106,9 @@ class SchemaTest {
                     Optional.of("nightly"),
                     Optional.of(Instant.EPOCH),
                     Optional.of(Instant.EPOCH),
-                    Optional.empty(),
-                    Optional.empty())))
+                    Optional.of(Instant.EPOCH),
+                    Optional.of(new JournalStatus(
+                            "s3://b/journal_u", Optional.of(new JournalTimes(SPAN, List.of(SPAN))), "behind")))))
             .certificate(Optional.of(new Validity(Instant.EPOCH, Instant.EPOCH.plusSeconds(1))))
             .config(Optional.of(new AppliedConfig(
                     new SharedConfig(
@@ -150,7 +155,7 @@ class SchemaTest {
                 "restoring",
                 Optional.of("nightly"),
                 new Fill.Attempt(2, "abc", 1, Optional.of(Instant.EPOCH)),
-                new MoverReport.Progress(1, 2, 3, 4, 5, Optional.of(Instant.EPOCH), 0),
+                new MoverReport.Progress(1, 2, 3, 4, 5, Optional.of(Instant.EPOCH), 6),
                 Optional.of(new Fill.InPlace(
                         new Store(new Store.Volume("backups"), Optional.of("mover")),
                         Optional.of("uid"),
@@ -317,7 +322,15 @@ class SchemaTest {
         SortedSet<String> ofCluster = known(ValkeyKind.CLUSTER, "status");
         ofCluster.removeIf(path -> path.startsWith(STORED_SPEC));
         cluster.remove(StoredSpecFields.FIELD);
-        assertThat(paths("status", cluster)).isEqualTo(ofCluster);
+        SortedSet<String> written = new TreeSet<>(paths("status", cluster));
+        for (MoverUser user : List.of(MoverUser.RESTORE, MoverUser.IMPORT)) {
+            Map<String, Object> replaying = new HashMap<>();
+            BackupEncoder.addTo(
+                    replaying, STATUS.withFill(Optional.of(fill(user).from(Optional.of("@Latest")))));
+            replaying.values().removeIf(Objects::isNull);
+            written.addAll(paths("status", replaying));
+        }
+        assertThat(written).isEqualTo(ofCluster);
         List<ClusterKey> one = List.of(new ClusterKey("b", "a"));
         assertThat(paths("status", ResourceEncoder.configStatus(new Report(1, one, one, one, one))))
                 .isEqualTo(known(ValkeyKind.CONFIG, "status"));

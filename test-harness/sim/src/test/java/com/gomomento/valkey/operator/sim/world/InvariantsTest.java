@@ -103,6 +103,8 @@ class InvariantsTest {
                                 Scenarios.drawBackups(1),
                                 Scenarios.drawVolumes(1),
                                 Scenarios.drawRollouts(1),
+                                Scenarios.read(
+                                        "seed=1 heal=0 JOURNALS cluster=cache replicas=1 backups=DEFAULT every=12"),
                                 Scenarios.read("seed=1 heal=0 LEASE SHORT_MANIFEST AUTOSCALING cluster=cache"))
                         .flatMap(scenario -> new World(scenario, false).invariants().looks().keySet().stream())
                         .distinct()

@@ -102,6 +102,27 @@ class FindingsAtAStartTest {
         assertThat(Finding.of(world.volume(primary))).isEqualTo(Optional.ofNullable(finding));
     }
 
+    /** {@code kubectl delete pods --all} takes one pod after the other. The former primary may hear of its successor before it ends. */
+    @ParameterizedTest
+    @CsvSource({"PRIMARY, false, INCONCLUSIVE", "REPLICA, false, INCONCLUSIVE", "PRIMARY, true,", "REPLICA, true,"})
+    void theLastPrimaryToBeDeletedIsSuspectOnlyIfAServerWasSilent(Role lastRole, boolean silent, Finding finding) {
+        scene.nodes.forEach(node -> node.terminating = node != primary);
+        scene.node(1, 0).terminating = !silent;
+        scene.node(1, 0).answers = false;
+        world.step();
+        world.kill(scene.nodes);
+        readAsElected();
+        long epoch = lastRole == Role.PRIMARY ? primary.epoch : scene.nextEpoch() - 1;
+        world.reread(primary, files -> {
+            files.stoodAt(lastRole, epoch, primary.slots);
+            files.growth = OptionalLong.of(300);
+        });
+        world.reread(replica, files -> files.growth = OptionalLong.of(340));
+
+        assertThat(startedVolumes(world.step())).contains(volumeOf(replica));
+        assertThat(Finding.of(world.volume(primary))).isEqualTo(Optional.ofNullable(finding));
+    }
+
     private void readAsElected() {
         world.read(replica, Reading.State.COMPLETE);
         world.reread(replica, files -> files.stoodAt(Role.PRIMARY, scene.nextEpoch(), primary.slots));

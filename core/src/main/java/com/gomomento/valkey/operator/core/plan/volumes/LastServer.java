@@ -41,6 +41,9 @@ final class LastServer {
     /** On a volume: has any value from when its server may have taken writes out of sight, until it is in sync with its shard again. */
     private static final String UNSEEN = Markers.PREFIX + "out-of-sight";
 
+    /** A value of {@link #UNSEEN}: the only servers out of sight were those that had ended, or whose pods were being deleted. */
+    private static final String ENDING = "ending";
+
     /** On a volume: has any value while its server is closed to clients for a restore, an import or a refill. */
     private static final String CLOSED = Markers.PREFIX + "closed";
 
@@ -61,7 +64,7 @@ final class LastServer {
         if (onlyCopies || undisputed) {
             notes.put(UNSEEN, "");
         } else if (member.ownsSlots() && !situation.hasQuorum()) {
-            notes.put(UNSEEN, "true");
+            notes.put(UNSEEN, doubt(volume, situation));
         }
         boolean closed = Filling.closes(member, situation);
         if (!closed || (Filling.hasUsers(member, situation) && !VolumeNotes.has(volume, UNSEEN))) {
@@ -100,9 +103,25 @@ final class LastServer {
         boolean mayRun = member.filter(last -> last.nodeId().isPresent() && !last.ended() && mayRun(last, situation))
                 .isPresent();
         if (mayRun && (hasLed(volume, situation) || !situation.hasQuorum())) {
-            notes.put(UNSEEN, "true");
+            notes.put(UNSEEN, doubt(volume, situation));
         }
         noteSuccessor(volume, notes, situation, draft);
+    }
+
+    /** Returns the value of {@link #UNSEEN}. Pods that are deleted together go one by one, and the last primary then has no quorum. */
+    private static String doubt(Volume volume, Situation situation) {
+        boolean cutOff = mayHaveBeenCutOff(volume)
+                || situation.members().values().stream().anyMatch(member -> isUnaccountedFor(member, situation));
+        return cutOff ? "true" : ENDING;
+    }
+
+    private static boolean isUnaccountedFor(Member member, Situation situation) {
+        boolean ends = member.ended()
+                || member.pod()
+                        .flatMap(PodView::deadline)
+                        .filter(situation.now()::isBefore)
+                        .isPresent();
+        return member.silent() || (member.lost() && !ends);
     }
 
     /** True if a live server has no write that the primary of its shard lacks. */
@@ -241,6 +260,11 @@ final class LastServer {
 
     static boolean wasOutOfSight(Volume volume) {
         return VolumeNotes.has(volume, UNSEEN);
+    }
+
+    /** True if it was out of sight, and pods that were ending do not explain that. Nothing is deleted on this alone. */
+    static boolean mayHaveBeenCutOff(Volume volume) {
+        return wasOutOfSight(volume) && !VolumeNotes.text(volume, UNSEEN).equals(ENDING);
     }
 
     /** True if the operator has known a volume's server as a primary with slots, and not as a replica in sync since. */

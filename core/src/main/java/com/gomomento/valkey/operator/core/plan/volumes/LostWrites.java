@@ -222,8 +222,7 @@ final class LostWrites {
                     && !StrayVolumes.secondPrimaries(outage).contains(other)) {
                 // When all pods are deleted, a primary hands over, and its successor ends before it is asked.
                 boolean handedOver = best.led()
-                        && other.led()
-                        && !LastServer.wasOutOfSight(volume)
+                        && !LastServer.mayHaveBeenCutOff(volume)
                         && SyncPoint.of(volume)
                                 .filter(point -> point.received().isEmpty())
                                 .isPresent();

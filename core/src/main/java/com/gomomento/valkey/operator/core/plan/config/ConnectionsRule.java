@@ -52,7 +52,11 @@ public final class ConnectionsRule implements Rule.Repair {
                             "pod " + member.name() + " has reached maxclients, " + usual
                                     + ", and refuses new connections; find the client that leaks them with CLIENT LIST, or raise maxclients and resources.memory");
                 }
-                keep(member, usual, working && connections(member) + SPARE > usual, situation, draft);
+                boolean needsRoom = working && connections(member) + SPARE > usual;
+                // The change that is in doubt may itself wait for a replica that can't connect.
+                if (needsRoom || !isChanging(ClientLimits.CONNECTIONS, member, situation)) {
+                    keep(member, usual, needsRoom, situation, draft);
+                }
             });
         }
         sentences.stream().findFirst().ifPresent(draft::advise);
@@ -62,7 +66,7 @@ public final class ConnectionsRule implements Rule.Repair {
         return member.report().load().details().clients().connections();
     }
 
-    /** Returns a server's {@code maxclients} while it needs no room; empty if that is unknown, or is changing just now. */
+    /** Returns a server's {@code maxclients} while it needs no room; empty if that is unknown, or has just changed. */
     private static Optional<Long> usual(LiveMember member, Situation situation) {
         if (!member.report().directives().containsKey(ClientLimits.CONNECTIONS) || member.outlivesPod()) {
             return Optional.empty();
@@ -70,6 +74,7 @@ public final class ConnectionsRule implements Rule.Repair {
         if (situation.isSetByUser(ClientLimits.CONNECTIONS, member)) {
             return ofUser(ClientLimits.CONNECTIONS, member, situation)
                     .filter(text -> Check.isDigits(text, 10))
+                    .filter(text -> !isChanging(ClientLimits.CONNECTIONS, member, situation) || stillHas(text, member))
                     .map(Long::parseLong);
         }
         return ShardMemory.limits(member, situation)
@@ -82,9 +87,22 @@ public final class ConnectionsRule implements Rule.Repair {
                 .inputs()
                 .directives()
                 .written(member)
-                .filter(written -> !written.doubtful().contains(name))
                 .map(written -> written.values().get(name))
                 .map(Spelling::forCommand);
+    }
+
+    private static boolean isChanging(String name, Member member, Situation situation) {
+        return situation
+                .inputs()
+                .directives()
+                .written(member)
+                .filter(written -> written.doubtful().contains(name))
+                .isPresent();
+    }
+
+    private static boolean stillHas(String usual, LiveMember member) {
+        String present = member.report().directives().getOrDefault(ClientLimits.CONNECTIONS, "");
+        return present.equals(usual) || ClientLimits.makesRoom(ClientLimits.CONNECTIONS, usual, present);
     }
 
     private static void keep(LiveMember member, long usual, boolean needsRoom, Situation situation, Draft draft) {
@@ -104,6 +122,7 @@ public final class ConnectionsRule implements Rule.Repair {
         } else if (ClientLimits.IDLE_WHILE_FULL.equals(told.get(ClientLimits.IDLE))) {
             (situation.isSetByUser(ClientLimits.IDLE, member)
                             ? ofUser(ClientLimits.IDLE, member, situation)
+                                    .filter(_ -> !isChanging(ClientLimits.IDLE, member, situation))
                             : Optional.of("0"))
                     .ifPresent(seconds -> change.put(ClientLimits.IDLE, seconds));
         }

@@ -49,19 +49,23 @@ public final class VolumeFit {
                         .anyMatch(member -> !member.lost() && member.pod().isPresent() && !member.hasVolume());
     }
 
-    /** True if a pod waits for a volume that is gone, or that has never existed and differs from the spec. */
+    /**
+     * True if a pod waits for a volume that is gone, or that has never existed and differs from the spec. The same holds if the empty volume
+     * of an earlier try ties it to a Kubernetes node that does not take it.
+     */
     boolean waitsInVain(PodView pod) {
         if (pod.volume().isEmpty() || pod.phase() != PodView.Phase.PENDING) {
             return false;
         }
+        boolean unschedulable =
+                pod.trouble().filter(PodView.Unschedulable.class::isInstance).isPresent();
         return volume(pod)
                 .map(volume -> volume.terminating()
+                        || (unschedulable && VolumeNotes.isTakenBy(volume, pod.name()))
                         || (!volume.bound()
                                 && (hasOtherClass(volume)
                                         || !storage.map(Storage::bytes).equals(Optional.of(volume.requestedBytes())))))
-                .orElseGet(() -> pod.trouble()
-                        .filter(PodView.Unschedulable.class::isInstance)
-                        .isPresent());
+                .orElse(unschedulable);
     }
 
     /** True if a member's volume is smaller than the spec asks for. */

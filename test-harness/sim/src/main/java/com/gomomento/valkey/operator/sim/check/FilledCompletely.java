@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
@@ -12,9 +13,11 @@ import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.store.Bucket;
 import com.gomomento.valkey.operator.sim.store.ImportSource;
 import com.gomomento.valkey.operator.sim.store.Sources;
+import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +31,8 @@ import java.util.stream.Stream;
  * last look counts as if it lived.
  *
  * <p>The operator may also fail to begin a refill. So a key that the newest good backup has must be there at the end, unless the user has
- * accepted empty slots since, or has deleted a backup.
+ * accepted empty slots since, or has deleted a backup. A failover is no such case: it loses what the promoted replica had not received, also
+ * the keys of slots that have just moved to its shard.
  */
 public final class FilledCompletely extends Invariant {
 
@@ -42,6 +46,10 @@ public final class FilledCompletely extends Invariant {
     private final List<Ended> ended = new ArrayList<>();
     private final Map<ClusterStatus, Instant> lookedAt = new HashMap<>();
     private final Map<String, Set<Long>> insured = new TreeMap<>();
+
+    /** The servers that had keys and no slots a moment ago. */
+    private final Set<NodeId> copies = new HashSet<>();
+
     private final Map<String, Long> waivedMillis = new TreeMap<>();
     private final Map<String, String> undoBackups = new TreeMap<>();
 
@@ -178,6 +186,7 @@ public final class FilledCompletely extends Invariant {
     @Override
     public void moment() {
         for (Stored cluster : truth().clusters()) {
+            releaseFailedOver(cluster);
             if (acceptsEmpty(cluster)) {
                 waive(cluster.uid());
             } else if (RestoredOnce.isUnderWay(cluster)) {
@@ -185,6 +194,23 @@ public final class FilledCompletely extends Invariant {
             } else if (!isWaived(cluster.uid())
                     && cluster.cluster().status().filter(HonestStatus::active).isPresent()) {
                 insure(cluster.uid());
+            }
+        }
+    }
+
+    private void releaseFailedOver(Stored cluster) {
+        for (Roster.Instance process : truth().roster().existing(cluster.uid())) {
+            Server server = process.server();
+            if (server.ownSlots().isEmpty() && !server.keys().isEmpty()) {
+                copies.add(server.id());
+            } else if (copies.remove(server.id())
+                    && cluster.cluster()
+                            .status()
+                            .flatMap(ClusterStatus::unfinishedFill)
+                            .isEmpty()) {
+                insured.getOrDefault(cluster.uid(), new TreeSet<>())
+                        .removeIf(name -> server.ownSlots().contains((int) (name >>> 32))
+                                && !server.keys().containsKey(name));
             }
         }
     }

@@ -25,6 +25,9 @@ public final class Ownership extends Invariant {
 
     private final Set<SecretText> given = new HashSet<>();
 
+    /** The UIDs of generated passwords that were created for a cluster which was gone by then. */
+    private final Set<String> late = new HashSet<>();
+
     /** Checks the world that {@code truth} shows. */
     public Ownership(Truth truth) {
         super("S14 Ownership", truth);
@@ -63,6 +66,12 @@ public final class Ownership extends Invariant {
         }
         if (verb == WriteListener.Verb.CREATE && before.key().name().endsWith("-generated-password")) {
             // It has no owner at first, so nothing stops its creation for a cluster that was deleted a moment ago.
+            late.add(after.uid());
+            return;
+        }
+        if (late.contains(before.uid())
+                && truth().clusters().stream().noneMatch(cluster -> isGeneratedPassword(before, cluster))) {
+            // With the deleted cluster as its owner, Kubernetes removes it.
             return;
         }
         if (before.owner().isEmpty()

@@ -25,7 +25,9 @@ public record JournalTime(Optional<String> journal, Optional<Instant> time, bool
     /** Begins the name of a journal's folder. The UID of its cluster follows. */
     public static final String FOLDER = "journal_";
 
-    private static final Pattern NAME = Pattern.compile("([A-Za-z0-9-]{1,64})?([@=])(.+)");
+    private static final String UID = "([A-Za-z0-9-]{1,64})";
+    private static final Pattern NAME = Pattern.compile(UID + "?([@=])(.+)");
+    private static final Pattern FOLDER_NAME = Pattern.compile(FOLDER + UID);
 
     /** Returns the latest time of a journal. */
     public static JournalTime latest(Optional<String> journal) {
@@ -56,6 +58,11 @@ public record JournalTime(Optional<String> journal, Optional<Instant> time, bool
                                 read.time,
                                 parts.group(2).equals("=")))
                 : Optional.empty();
+    }
+
+    /** Returns the UID in the name of a journal's folder; empty for any other name. */
+    public static Optional<String> journalIn(String folder) {
+        return Optional.of(FOLDER_NAME.matcher(folder)).filter(Matcher::matches).map(parts -> parts.group(1));
     }
 
     /** Returns one word, such as {@code @Latest}, {@code UID@TIME} or, if it is exact, {@code UID=TIME}. Statuses and annotations store it. */

@@ -127,6 +127,11 @@ public record ClusterStatus(
                 && pods.stream().allMatch(pod -> pod.terminating() ? !pod.ready() : pod.ready());
     }
 
+    /** Returns what a cluster's status says of backups, also if there is no status yet. */
+    public static BackupSummary backupIn(Optional<ClusterStatus> status) {
+        return status.flatMap(ClusterStatus::backup).orElse(BackupSummary.NONE);
+    }
+
     /** Returns which data is gone for good, if this status says so. */
     public Optional<String> loss() {
         return message(DATA_LOST);

@@ -153,7 +153,11 @@ final class BackupFields {
                 || (restore.has("follow") && name.isEmpty() && files.isEmpty())
                 || name.filter(folder -> folder.startsWith(JournalTime.FOLDER)).isPresent();
         if (ofJournal && store.isPresent()) {
-            return ofJournal(restore, store.get(), name);
+            return ofJournal(
+                    store.get(),
+                    name,
+                    time.orElse(JournalTime.LATEST),
+                    restore.has("follow") ? Optional.of(follows) : Optional.empty());
         }
         Check.that(
                 store.isPresent() && (name.isPresent() || !files.isEmpty()),
@@ -163,25 +167,21 @@ final class BackupFields {
                 : new Bootstrap.FromFiles(store.orElseThrow(), files);
     }
 
-    private static Bootstrap ofJournal(Fields restore, Store store, Optional<String> folder) {
-        String text = restore.text("time").orElse(JournalTime.LATEST);
+    private static Bootstrap ofJournal(Store store, Optional<String> folder, String text, Optional<Boolean> follow) {
         JournalTime time = JournalTime.written(text)
                 .orElseThrow(() -> new UnreadableFieldException(
                         "spec.bootstrap.restore.time is '" + text + "', " + JournalTime.ALLOWED));
+        Optional<String> journal = folder.flatMap(JournalTime::journalIn);
         Check.that(
-                folder.stream().allMatch(name -> name.matches(JournalTime.FOLDER + "[A-Za-z0-9-]{1,64}")),
+                folder.isEmpty() || journal.isPresent(),
                 "spec.bootstrap.restore.name is '" + folder.orElse("")
                         + "', allowed with time or follow is only the folder of a journal, such as journal_UID");
         Check.that(
-                !restore.flag("follow") || time.time().isEmpty(),
+                !follow.orElse(false) || time.time().isEmpty(),
                 "spec.bootstrap.restore.time is '" + text + "', allowed with follow is only Latest");
-        Bootstrap.FromStore source = new Bootstrap.FromStore(
-                store,
-                time.in(folder.map(name -> name.substring(JournalTime.FOLDER.length())))
-                        .name());
-        return restore.has("follow") && time.time().isEmpty()
-                ? new Bootstrap.Standby(source, !restore.flag("follow"))
-                : source;
+        Bootstrap.FromStore source =
+                new Bootstrap.FromStore(store, time.in(journal).name());
+        return follow.isPresent() && time.time().isEmpty() ? new Bootstrap.Standby(source, !follow.get()) : source;
     }
 
     private static Bootstrap.Source source(Fields from) {

@@ -72,11 +72,13 @@ final class Destination implements AutoCloseable {
     private final List<Server> primaries;
     private final List<Server> withImportMode;
     private final Target target;
+    private final boolean lasting;
     private Optional<Long> expiredBefore = Optional.empty();
     private boolean mayBeInImportMode = true;
 
-    private Destination(Cluster cluster, List<Server> servers, SlotSet slots) {
+    private Destination(Cluster cluster, List<Server> servers, SlotSet slots, boolean lasting) {
         this.cluster = cluster;
+        this.lasting = lasting;
         this.servers = servers;
         this.primaries = servers.stream().filter(Server::isPrimary).toList();
         this.withImportMode = servers.stream().filter(Server::hasImportMode).toList();
@@ -85,11 +87,15 @@ final class Destination implements AutoCloseable {
 
     /** Logs in everywhere, and ends the connections of earlier movers. */
     static Destination open(Cluster cluster) {
-        return open(cluster, SlotSet.ALL);
+        return open(cluster, SlotSet.ALL, false);
     }
 
-    /** The same for the shards that have these slots. */
-    static Destination open(Cluster cluster, SlotSet slots) {
+    /**
+     * The same for the shards that have these slots.
+     *
+     * @param lasting true if {@link #close} leaves the servers in import mode
+     */
+    static Destination open(Cluster cluster, SlotSet slots, boolean lasting) {
         List<Server> servers = new ArrayList<>();
         try {
             for (Cluster.Shard shard : cluster.shards()) {
@@ -99,7 +105,7 @@ final class Destination implements AutoCloseable {
                         .forEach(node -> servers.add(new Server(node, Servers.logIn(cluster, node), primary, false)));
             }
             servers.forEach(server -> server.call("CLIENT", "KILL", "USER", cluster.username(), "SKIPME", "yes"));
-            return new Destination(cluster, servers, slots);
+            return new Destination(cluster, servers, slots, lasting);
         } catch (RuntimeException e) {
             servers.forEach(server -> server.connection().close());
             throw e;
@@ -208,12 +214,7 @@ final class Destination implements AutoCloseable {
 
     /** Lets {@link #check} pass over the evictions from before {@link #enterImportMode}. */
     void allowEarlierEvictions() {
-        target.allowEvictions(_ -> 100);
-    }
-
-    /** Makes {@link #close} leave the servers in import mode. */
-    synchronized void keepImportMode() {
-        mayBeInImportMode = false;
+        target.allowEvictions();
     }
 
     /** Replicas are included, since one may have been a primary when an earlier mover was killed. */
@@ -287,7 +288,7 @@ final class Destination implements AutoCloseable {
     /** Leaves import mode where that is still possible, in case there will be no other try. */
     @Override
     public synchronized void close() {
-        for (Server server : mayBeInImportMode ? withImportMode : List.<Server>of()) {
+        for (Server server : mayBeInImportMode && !lasting ? withImportMode : List.<Server>of()) {
             try {
                 server.connection().timeout(TIMEOUT_AT_CLOSE);
                 server.connection().ask("CONFIG", "SET", IMPORT_MODE, "no");

@@ -24,26 +24,21 @@ public final class Replay implements AutoCloseable {
     private Replay(Destination destination) {
         this.destination = destination;
         destination.allowEarlierEvictions();
-        // Until it begins, it has no reason to end the mode that an earlier mover of a standby has left.
-        destination.keepImportMode();
         this.table = destination.commands();
     }
 
-    /** Logs in to all servers, and ends the connections of this user that exist. So it comes before {@link Target#open}. */
-    public static Replay open(Cluster cluster, SlotSet slots) {
-        return new Replay(Destination.open(cluster, slots));
+    /**
+     * Logs in to all servers, and ends the connections of this user that exist. So it comes before {@link Target#open}.
+     *
+     * @param lasting true if only {@link #finish} lets keys expire again, and {@link #close} does not
+     */
+    public static Replay open(Cluster cluster, SlotSet slots, boolean lasting) {
+        return new Replay(Destination.open(cluster, slots, lasting));
     }
 
-    /**
-     * From now on, keys expire only when the stored writes say so. A key whose TTL has passed in a snapshot may get a later one.
-     *
-     * @param lasting true if only {@link #finish} ends that, and {@link #close} does not
-     */
-    public void begin(Target target, boolean lasting) {
+    /** From now on, keys expire only when the stored writes say so. A key whose TTL has passed in a snapshot may get a later one. */
+    public void begin(Target target) {
         destination.enterImportMode();
-        if (lasting) {
-            destination.keepImportMode();
-        }
         target.sendToAll(0, RespWriter.words("CLIENT", "IMPORT-SOURCE", "ON"));
     }
 

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.journal;
 
+import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.mover.backup.ShardCopy;
 import com.gomomento.valkey.operator.mover.task.Deadline;
 import com.gomomento.valkey.operator.mover.task.Failure;
@@ -8,7 +9,6 @@ import com.gomomento.valkey.operator.mover.task.Sleep;
 import com.gomomento.valkey.operator.mover.task.Task;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +26,7 @@ final class Bases {
     private final Uploads uploads;
     private final List<Follower> followers;
     private final Pruning pruning;
-    private Duration retry = FIRST_RETRY;
+    private int failures;
     private Deadline nextSnapshot = Deadline.in(Duration.ZERO);
     private volatile String snapshotFault = "";
     private volatile String pruningFault = "";
@@ -63,12 +63,7 @@ final class Bases {
         try {
             if (!snapshotFault.isEmpty()) {
                 // A server may lack the memory for a fork, which the operator provides only for a backup.
-                Instant from = task.keepFrom().orElse(Instant.MIN);
-                recording.rebase(
-                        from,
-                        Recovery.Base.ofBackups(folder.store(), from).stream()
-                                .map(Recovery.Base::position)
-                                .toList());
+                pruning.rebase(task.keepFrom().orElse(Instant.MIN));
             }
             for (Follower follower : followers) {
                 if (recording.needsSnapshot(follower.track())) {
@@ -76,11 +71,10 @@ final class Bases {
                 }
             }
             snapshotFault = "";
-            retry = FIRST_RETRY;
+            failures = 0;
         } catch (Failure | Refusal e) {
             snapshotFault = "a snapshot has failed: " + e.getMessage();
-            nextSnapshot = Deadline.in(retry);
-            retry = Collections.min(List.of(retry.multipliedBy(2), LONGEST_RETRY));
+            nextSnapshot = Deadline.in(Backoff.after(++failures, FIRST_RETRY, LONGEST_RETRY));
         }
     }
 

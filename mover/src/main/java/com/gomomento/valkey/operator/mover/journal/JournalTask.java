@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.manifest.StoredBackups;
 import com.gomomento.valkey.operator.mover.store.Store;
 import com.gomomento.valkey.operator.mover.task.Cluster;
+import com.gomomento.valkey.operator.mover.task.Deadline;
 import com.gomomento.valkey.operator.mover.task.Heap;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Refusal;
@@ -81,14 +82,14 @@ public final class JournalTask {
         progress.phase(Stage.FOLLOWING);
         Heap heap = new Heap();
         while (true) {
-            long next = System.nanoTime() + ROUND.toNanos();
+            Deadline next = Deadline.in(ROUND);
             round(survey);
             workers.check();
             heap.collectIfDue();
             progress.message(Stream.concat(Stream.of(uploads.fault()), bases.faults().stream())
                     .filter(text -> !text.isEmpty())
                     .collect(Collectors.joining("; ")));
-            Sleep.sleep(Duration.ofNanos(Math.max(0, next - System.nanoTime())));
+            Sleep.sleep(next.left());
         }
     }
 
@@ -100,8 +101,8 @@ public final class JournalTask {
         // Rounded up, so that no point has a write from after its time.
         Instant answered = Instant.now().truncatedTo(ChronoUnit.MILLIS).plusMillis(1);
         List<Mark> marks = assign(shards);
-        long due = System.nanoTime() + FOR_BYTES.toNanos();
-        while (!recording.hasReached(marks) && System.nanoTime() - due < 0) {
+        Deadline due = Deadline.in(FOR_BYTES);
+        while (!recording.hasReached(marks) && !due.hasPassed()) {
             Sleep.sleep(Duration.ofMillis(10));
         }
         if (uploads.hasRoom()) {

@@ -71,7 +71,7 @@ public final class Journals {
         // As with backups, a cluster and the earlier ones whose data it continues count as one.
         if (new BackupFolder("", possible.stream().map(Found::entry).toList()).newest()
                 instanceof BackupFolder.Found newest) {
-            return new JournalFolder(store, newest.name().substring(JournalTime.FOLDER.length()));
+            return new JournalFolder(store, JournalTime.journalIn(newest.name()).orElseThrow());
         }
         throw new Refusal(store.location("")
                 + (possible.isEmpty()
@@ -82,8 +82,8 @@ public final class Journals {
 
     private static List<JournalFolder> folders(Store store) {
         return store.folders("").stream()
-                .filter(name -> name.startsWith(JournalTime.FOLDER))
-                .map(name -> new JournalFolder(store, name.substring(JournalTime.FOLDER.length())))
+                .flatMap(name -> JournalTime.journalIn(name).stream())
+                .map(uid -> new JournalFolder(store, uid))
                 .toList();
     }
 

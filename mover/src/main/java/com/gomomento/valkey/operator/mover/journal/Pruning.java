@@ -50,12 +50,17 @@ final class Pruning {
         return !keepFrom.isAfter(done) && firstNeeded == 0;
     }
 
-    private void advance(Instant keepFrom) {
-        List<Position> backups = recording.rebase(
+    /** Lets the backups from this time on stand in for the journal's earlier snapshots, and returns the positions of those that can. */
+    List<Position> rebase(Instant keepFrom) {
+        return recording.rebase(
                 keepFrom,
                 Recovery.Base.ofBackups(folder.store(), keepFrom).stream()
                         .map(Recovery.Base::position)
                         .toList());
+    }
+
+    private void advance(Instant keepFrom) {
+        List<Position> backups = rebase(keepFrom);
         long oldest = folder.firstNumber().orElse(0);
         long newest = folder.lastNumber().orElse(0);
         FileSearch search = new FileSearch(folder);

@@ -72,7 +72,7 @@ final class CheckPass {
                 + files.stream().mapToLong(RestoreFile::bytes).sum() / SLOW_BYTES_A_MILLISECOND;
         try (Target target = Target.open(cluster, slots)) {
             // Evictions of what an earlier attempt has left behind say nothing about this one.
-            target.allowEvictions(_ -> 100);
+            target.allowEvictions();
             if (files.getFirst().isBase()) {
                 target.primaries().forEach(Primary::requireImportMode);
             }

@@ -28,12 +28,16 @@ final class JournalReplay implements AutoCloseable {
     private final Target target;
     private final boolean isRefill;
 
-    /** Logs in to the servers, and changes nothing. */
-    JournalReplay(Cluster cluster, Optional<SlotSet> refilled, Store store, Progress progress) {
+    /**
+     * Logs in to the servers, and changes nothing.
+     *
+     * @param lasting true if the servers must not expire keys when this mover ends before {@link #finish}
+     */
+    JournalReplay(Cluster cluster, Optional<SlotSet> refilled, boolean lasting, Store store, Progress progress) {
         this.store = store;
         this.progress = progress;
         this.isRefill = refilled.isPresent();
-        this.replay = Replay.open(cluster, refilled.orElse(SlotSet.ALL));
+        this.replay = Replay.open(cluster, refilled.orElse(SlotSet.ALL), lasting);
         try {
             this.target = Target.open(cluster, refilled.orElse(SlotSet.ALL));
         } catch (RuntimeException e) {
@@ -56,19 +60,12 @@ final class JournalReplay implements AutoCloseable {
         return target;
     }
 
-    /**
-     * From now on, the servers neither expire nor evict keys. They get more memory for that.
-     *
-     * @param lasting true if they stay so when this mover ends before {@link #finish}
-     */
-    void begin(boolean lasting) {
+    /** From now on, the servers neither expire nor evict keys. They get more memory for that. */
+    void begin() {
         target.primaries().forEach(Primary::requireImportMode);
         // A full cache evicts keys for the mover's connections. Later evictions fail the checks of the replay.
-        target.allowEvictions(_ -> 100);
-        if (!lasting) {
-            progress.onStop(replay::close);
-        }
-        replay.begin(target, lasting);
+        target.allowEvictions();
+        replay.begin(target);
         target.primaries().forEach(primary -> Room.lend(target, primary, Room.largestLoan(primary)));
     }
 

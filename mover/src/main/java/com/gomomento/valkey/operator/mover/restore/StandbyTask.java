@@ -57,14 +57,14 @@ public final class StandbyTask {
         this.store = store;
         this.replay = replay;
         this.bookmarks = new Bookmarks(replay.target(), store.location(""));
-        replay.begin(true);
+        replay.begin();
         this.state = bookmarks.read(task.journalTime().orElseThrow());
     }
 
     /** Returns when the cluster can open. */
     public static void run(Task task, Progress progress) {
         try (Store store = Store.open(task.store());
-                JournalReplay replay = new JournalReplay(task.cluster(), Optional.empty(), store, progress)) {
+                JournalReplay replay = new JournalReplay(task.cluster(), Optional.empty(), true, store, progress)) {
             new StandbyTask(task, progress, store, replay).run();
         }
     }

@@ -54,11 +54,12 @@ record TimeRestore(Task task, JournalTime time, Progress progress) {
             // This report lets the operator close the cluster.
             progress.beginCopying();
             Servers.awaitUser(task.cluster());
-            try (JournalReplay replay = new JournalReplay(task.cluster(), task.slots(), store, progress)) {
+            try (JournalReplay replay = new JournalReplay(task.cluster(), task.slots(), false, store, progress)) {
                 // The wait may have been long, and the data must not be deleted while the store is away.
                 List<RestoreFile> bases = JournalReplay.bases(recovery, store);
                 progress.beginDeleting();
-                replay.begin(false);
+                progress.onStop(replay::close);
+                replay.begin();
                 replay.apply(recovery, bases, notes);
                 replay.finish();
             }

@@ -120,6 +120,11 @@ public final class Target implements AutoCloseable {
         evictablePercent = percent;
     }
 
+    /** Lets each server evict any number of keys. */
+    public void allowEvictions() {
+        allowEvictions(_ -> 100);
+    }
+
     /** Returns how many keys the servers have evicted since the login, as of the last {@link #verify}. */
     public long evictedKeys() {
         return shards.stream().mapToLong(ShardWriter::evictedKeys).sum();

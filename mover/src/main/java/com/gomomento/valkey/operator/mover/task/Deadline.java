@@ -13,4 +13,9 @@ public record Deadline(long nanos) {
     public boolean hasPassed() {
         return System.nanoTime() - nanos >= 0;
     }
+
+    /** Returns how far ahead it is; zero once it has passed. */
+    public Duration left() {
+        return Duration.ofNanos(Math.max(0, nanos - System.nanoTime()));
+    }
 }

@@ -118,7 +118,9 @@ public final class Task {
     /** Returns the time before which a journal has expired. It may change at any time. */
     public Optional<Instant> keepFrom() {
         try {
-            return Optional.of(Instant.parse(annotation(fields.optionalPath("keepFromFile"))));
+            return Optional.of(annotation(fields.optionalPath("keepFromFile")))
+                    .filter(text -> !text.isEmpty())
+                    .map(Instant::parse);
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }

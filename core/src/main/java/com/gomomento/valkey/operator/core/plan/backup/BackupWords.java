@@ -1,11 +1,11 @@
 package com.gomomento.valkey.operator.core.plan.backup;
 
-import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.JournalTime;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
+import com.gomomento.valkey.operator.core.plan.situation.Journaling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,12 +79,7 @@ final class BackupWords {
     }
 
     private static String age(Instant takenAt, Situation situation) {
-        Instant loss = situation
-                .cluster()
-                .published()
-                .flatMap(status -> status.backup())
-                .flatMap(BackupSummary::lastLoss)
-                .orElse(situation.now());
+        Instant loss = Journaling.summary(situation).lastLoss().orElse(situation.now());
         long seconds = Math.max(0, Duration.between(takenAt, loss).toSeconds());
         String age = seconds < 120 ? seconds + " s" : seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h";
         return ", which was taken at " + takenAt + ", at most " + age + " before the loss";

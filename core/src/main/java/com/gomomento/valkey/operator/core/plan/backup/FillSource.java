@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.core.plan.backup;
 import com.gomomento.valkey.operator.core.backup.Ancestry;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
-import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
@@ -18,6 +17,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.Journaling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Instant;
 import java.util.List;
@@ -105,11 +105,8 @@ sealed interface FillSource {
                 Optional.empty(),
                 List.of(),
                 slots);
-        return situation
-                .cluster()
-                .published()
-                .flatMap(status -> status.backup())
-                .flatMap(BackupSummary::continuous)
+        return Journaling.summary(situation)
+                .continuous()
                 .flatMap(JournalStatus::until)
                 .filter(until -> others.stream().noneMatch(until::isBefore))
                 .map(until -> new Known(

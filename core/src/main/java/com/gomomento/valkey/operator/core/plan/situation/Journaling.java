@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import java.util.Optional;
 
 /** Whether the cluster needs a mover for its journal now, and which. */
@@ -60,11 +61,7 @@ public final class Journaling {
 
     /** Returns what the published status says of backups. */
     public static BackupSummary summary(Situation situation) {
-        return situation
-                .cluster()
-                .published()
-                .flatMap(status -> status.backup())
-                .orElse(BackupSummary.NONE);
+        return ClusterStatus.backupIn(situation.cluster().published());
     }
 
     /** Returns the lost slots that are closed to clients. */

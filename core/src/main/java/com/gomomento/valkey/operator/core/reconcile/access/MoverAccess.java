@@ -2,12 +2,12 @@ package com.gomomento.valkey.operator.core.reconcile.access;
 
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.ServerUsers;
-import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -32,10 +32,7 @@ final class MoverAccess {
 
     /** Returns the line of the user that follows the servers for a journal. */
     static String journalUser(AccessFacts facts) {
-        int attempt = facts.published()
-                .flatMap(status -> status.backup())
-                .orElse(BackupSummary.NONE)
-                .journalAttempt();
+        int attempt = ClusterStatus.backupIn(facts.published()).journalAttempt();
         return login(MoverUser.JOURNAL, attempt, facts) + MoverUser.JOURNAL.rights();
     }
 

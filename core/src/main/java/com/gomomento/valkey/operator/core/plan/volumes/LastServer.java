@@ -121,7 +121,7 @@ final class LastServer {
                         .flatMap(PodView::deadline)
                         .filter(situation.now()::isBefore)
                         .isPresent();
-        return member.silent() || (member.lost() && !ends);
+        return member.silent() ? mayRun(member, situation) : member.lost() && !ends;
     }
 
     /** True if a live server has no write that the primary of its shard lacks. */

@@ -1,6 +1,6 @@
 package com.gomomento.valkey.operator.mover.journal;
 
-import com.gomomento.valkey.operator.core.plan.rule.Backoff;
+import com.gomomento.valkey.operator.core.model.Backoff;
 import com.gomomento.valkey.operator.mover.backup.ShardCopy;
 import com.gomomento.valkey.operator.mover.task.Deadline;
 import com.gomomento.valkey.operator.mover.task.Failure;

@@ -119,10 +119,10 @@ public final class ConnectionsRule implements Rule.Repair {
         SortedMap<String, String> change = new TreeMap<>(Map.of(ClientLimits.CONNECTIONS, Long.toString(wanted)));
         if (needsRoom && connections(member) + SPARE > most) {
             change.put(ClientLimits.IDLE, ClientLimits.IDLE_WHILE_FULL);
-        } else if (ClientLimits.IDLE_WHILE_FULL.equals(told.get(ClientLimits.IDLE))) {
+        } else if (ClientLimits.IDLE_WHILE_FULL.equals(told.get(ClientLimits.IDLE))
+                && !isChanging(ClientLimits.IDLE, member, situation)) {
             (situation.isSetByUser(ClientLimits.IDLE, member)
                             ? ofUser(ClientLimits.IDLE, member, situation)
-                                    .filter(_ -> !isChanging(ClientLimits.IDLE, member, situation))
                             : Optional.of("0"))
                     .ifPresent(seconds -> change.put(ClientLimits.IDLE, seconds));
         }

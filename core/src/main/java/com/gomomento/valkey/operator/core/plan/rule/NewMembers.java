@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.rule;
 
+import com.gomomento.valkey.operator.core.model.Backoff;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.AdmissionRefusal;

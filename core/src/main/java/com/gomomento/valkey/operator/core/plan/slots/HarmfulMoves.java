@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.slots;
 
+import com.gomomento.valkey.operator.core.model.Backoff;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -14,7 +15,6 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
 import com.gomomento.valkey.operator.core.plan.member.LiveMember;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.NodeTimeout;
-import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;

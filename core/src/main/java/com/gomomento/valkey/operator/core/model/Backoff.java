@@ -1,4 +1,4 @@
-package com.gomomento.valkey.operator.core.plan.rule;
+package com.gomomento.valkey.operator.core.model;
 
 import java.time.Duration;
 

@@ -21,6 +21,9 @@ final class CpuEffect {
     /** A CPU that has fallen to this share of what it was, and is within the target, shows that the load has left. */
     private static final double CPU_LEFT = 0.9;
 
+    /** If the commands have fallen below this share while the CPU stays, they are of another kind, and can't be compared. */
+    private static final double OTHER_COMMANDS = 0.5;
+
     /** With more than one PUBLISH for this many commands on keys, PUBLISH is named as the cause of the load. */
     private static final double COMMANDS_PER_PUBLISH = 10;
 
@@ -45,7 +48,7 @@ final class CpuEffect {
         double ideal = (double) now.shards() / before.shards();
         // If the load has left, what remains is the cost of an idle server, which says nothing about the step.
         boolean left = now.cpuPercent() <= Math.min(target, CPU_LEFT * before.cpuPercent());
-        if (ideal <= 1 || left) {
+        if (ideal <= 1 || left || growth(before, now) < OTHER_COMMANDS) {
             return findings.withBefore(Optional.empty());
         }
         double gain = (efficiency(before, now) - 1) / (ideal - 1);

@@ -178,6 +178,18 @@ class EffectTest {
         assertThat(stored.findings()).isEqualTo(Findings.NONE);
     }
 
+    /** An application fills its cache with cheap commands, and then runs scripts. */
+    @Test
+    void aStepIsNotJudgedByCommandsOfAnotherKind() {
+        keys = 1800;
+        while (after(1) == 3) {
+            assertThat(now).isBefore(Instant.EPOCH.plusSeconds(3600));
+        }
+        commandsForOnePercent /= 10;
+
+        assertThat(after(HOUR)).isGreaterThanOrEqualTo(28);
+    }
+
     @Test
     void aHeldClusterShrinksWhenTheLoadEnds() {
         publish = 80;

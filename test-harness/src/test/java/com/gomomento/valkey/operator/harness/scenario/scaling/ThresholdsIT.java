@@ -72,14 +72,14 @@ class ThresholdsIT {
         Map<String, Object> autoscaling = new HashMap<>(Map.of("minShards", 1, "maxShards", 3));
         autoscaling.putAll(Map.of("scaleOut", out, "scaleOutCooldownSeconds", 0));
         autoscaling.putAll(Map.of("scaleIn", in, "scaleInCooldownSeconds", 0, "scaleInWindowSeconds", 30));
-        Map<String, Object> spec = new HashMap<>(Manifests.cluster(scenario.plainConfig(), 1, 0));
-        spec.put("autoscaling", autoscaling);
-        ValkeyClusterHandle cluster = scenario.handle("shop").create(spec);
+        ValkeyClusterHandle cluster = scenario.handle("shop").create(Manifests.cluster(scenario.plainConfig(), 1, 0));
         scenario.check(cluster).settled(LIMIT);
         Canaries canaries = cluster.writeCanaries();
 
         try (Writer writer = cluster.startWriter()) {
             try (var _ = load.start(cluster)) {
+                // Only now, so that the canaries are no part of the load by which the first step is judged.
+                cluster.patch(Map.of("autoscaling", autoscaling));
                 cluster.awaitEvent("ScaleOut x1: shards go from 1 to 2 because " + measure + " of pod shop-", LIMIT);
                 cluster.awaitEvent("ScaleOut x1: shards go from 2 to 3 because " + measure + " of pod shop-", LIMIT);
                 Patience.until(LIMIT, "three shards", () -> cluster.view().servingShards() == 3);

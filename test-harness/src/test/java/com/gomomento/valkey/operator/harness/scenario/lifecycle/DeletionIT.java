@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.harness.scenario.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.gomomento.valkey.operator.harness.scenario.AuditLog;
 import com.gomomento.valkey.operator.harness.scenario.Backups;
 import com.gomomento.valkey.operator.harness.scenario.Canaries;
 import com.gomomento.valkey.operator.harness.scenario.Expectations;
@@ -15,6 +14,7 @@ import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
 import com.gomomento.valkey.operator.harness.scenario.ValkeyClusterHandle;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -52,6 +52,7 @@ class DeletionIT {
                 .filter(pod -> !pod.getMetadata().getName().equals(lostName))
                 .forEach(scenario.faults()::freeze);
         scenario.faults().kill(lost);
+        Instant begin = Instant.now();
         try (Scenario elsewhere = scenario.bench().begin("elsewhere")) {
             scenario.history().note("begin to delete the namespace");
             scenario.bench()
@@ -64,11 +65,14 @@ class DeletionIT {
             assertThat(elsewhere.unexpected()).isEmpty();
         }
         scenario.deleteNamespace(GOING);
+        // The first tries come sooner, and a busy Kubernetes takes longer to delete a namespace.
+        long most = 6 + Duration.between(begin, Instant.now()).toSeconds() / 10;
         assertThat(scenario.requests().stream()
                         .filter(request -> request.isWrite() && request.code() == 403)
-                        .collect(Collectors.groupingBy(AuditLog.Request::name, Collectors.counting())))
+                        .collect(Collectors.groupingBy(
+                                request -> request.resource() + "/" + request.name(), Collectors.counting())))
                 .as("tries to make an object in a namespace that goes, about one in 10 s")
-                .allSatisfy((name, tries) -> assertThat(tries).isLessThan(10));
+                .allSatisfy((name, tries) -> assertThat(tries).isLessThanOrEqualTo(most));
 
         scenario.makeNamespace();
         ValkeyClusterHandle again = scenario.cluster("active", 3, 1);

@@ -2,12 +2,12 @@ package com.gomomento.valkey.operator.core.reconcile;
 
 import com.gomomento.valkey.operator.core.access.AccessLedger;
 import com.gomomento.valkey.operator.core.access.PasswordHistory;
-import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.Restrictions;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.port.Journal;
@@ -95,9 +95,8 @@ public final class Rest {
                 && !step.ledger().nextHeartbeat().isAfter(now)
                 && cluster.catalog().tenant().awaited().isEmpty();
         Instant nextPlan = plan.ledger().nextHeartbeat().plus(repeatable ? THREE_HEARTBEATS : Duration.ZERO);
-        Instant until = cluster.published()
-                .flatMap(status -> status.backup())
-                .flatMap(BackupSummary::next)
+        Instant until = ClusterStatus.backupIn(cluster.published())
+                .next()
                 .filter(backup -> backup.isBefore(nextPlan))
                 .orElse(nextPlan);
         settled = Optional.of(new Settled(cluster, step.resolution(), observation, plan.events(), now, until));

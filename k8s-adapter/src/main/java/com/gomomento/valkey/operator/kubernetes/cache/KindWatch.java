@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.cache;
 
+import com.gomomento.valkey.operator.core.model.Backoff;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.kubernetes.WatchHealth;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
@@ -272,7 +273,7 @@ public final class KindWatch<T> implements Runnable {
         if (due) {
             log(level, "watch failed, will retry", Optional.of(reason));
         }
-        long longest = Math.min(FIRST_PAUSE.toMillis() << Math.min(failures - 1, 10), LONGEST_PAUSE.toMillis());
+        long longest = Backoff.after(failures, FIRST_PAUSE, LONGEST_PAUSE).toMillis();
         Thread.sleep(longest / 2 + ThreadLocalRandom.current().nextLong(longest / 2));
     }
 

@@ -5,7 +5,6 @@ import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
-import com.gomomento.valkey.operator.core.plan.situation.Journaling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,7 +78,7 @@ final class BackupWords {
     }
 
     private static String age(Instant takenAt, Situation situation) {
-        Instant loss = Journaling.summary(situation).lastLoss().orElse(situation.now());
+        Instant loss = situation.cluster().backupSummary().lastLoss().orElse(situation.now());
         long seconds = Math.max(0, Duration.between(takenAt, loss).toSeconds());
         String age = seconds < 120 ? seconds + " s" : seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h";
         return ", which was taken at " + takenAt + ", at most " + age + " before the loss";

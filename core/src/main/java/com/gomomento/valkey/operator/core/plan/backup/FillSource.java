@@ -17,7 +17,6 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
-import com.gomomento.valkey.operator.core.plan.situation.Journaling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Instant;
 import java.util.List;
@@ -105,7 +104,9 @@ sealed interface FillSource {
                 Optional.empty(),
                 List.of(),
                 slots);
-        return Journaling.summary(situation)
+        return situation
+                .cluster()
+                .backupSummary()
                 .continuous()
                 .flatMap(JournalStatus::until)
                 .filter(until -> others.stream().noneMatch(until::isBefore))

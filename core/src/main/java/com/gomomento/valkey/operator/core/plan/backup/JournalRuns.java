@@ -65,7 +65,7 @@ public final class JournalRuns {
                                 .isPresent())
                 .toList();
         Store store = situation.spec().backup().orElseThrow().store();
-        BackupSummary summary = Journaling.summary(situation);
+        BackupSummary summary = situation.cluster().backupSummary();
         if (open.isEmpty()) {
             return Optional.empty();
         }

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.member;
 
 import com.gomomento.valkey.operator.core.access.AccessReport;
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeId;
@@ -174,6 +175,11 @@ public record ObservedCluster(
     /** True if the cluster has been Active, so that its creation is over. It may have been so under an earlier UID. */
     public boolean hasBeenActive() {
         return formed && (published.filter(ClusterStatus::creating).isEmpty() || volumes.areInherited());
+    }
+
+    /** Returns what the published status says of backups. */
+    public BackupSummary backupSummary() {
+        return ClusterStatus.backupIn(published());
     }
 
     /** Returns the highest epoch that a live server has heard of, or that is noted on a volume. */

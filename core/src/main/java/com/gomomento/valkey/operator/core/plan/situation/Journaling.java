@@ -1,12 +1,10 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
-import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.SlotSet;
-import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import java.util.Optional;
 
 /** Whether the cluster needs a mover for its journal now, and which. */
@@ -53,15 +51,12 @@ public final class Journaling {
                                                 MoverUser.JOURNAL
                                                         .password(
                                                                 credentials.operator(),
-                                                                summary(situation)
+                                                                situation
+                                                                        .cluster()
+                                                                        .backupSummary()
                                                                         .journalAttempt())
                                                         .sha256Hex())
                                         .hex()));
-    }
-
-    /** Returns what the published status says of backups. */
-    public static BackupSummary summary(Situation situation) {
-        return ClusterStatus.backupIn(situation.cluster().published());
     }
 
     /** Returns the lost slots that are closed to clients. */

@@ -117,10 +117,7 @@ final class LastServer {
 
     private static boolean isUnaccountedFor(Member member, Situation situation) {
         boolean ends = member.ended()
-                || member.pod()
-                        .flatMap(PodView::deadline)
-                        .filter(situation.now()::isBefore)
-                        .isPresent();
+                || member.pod().filter(pod -> isInGracePeriod(pod, situation)).isPresent();
         return member.silent() ? mayRun(member, situation) : member.lost() && !ends;
     }
 
@@ -163,11 +160,15 @@ final class LastServer {
     static boolean isBeingDeleted(Volume volume, Situation situation) {
         return member(volume, situation)
                 .flatMap(Member::pod)
-                .filter(pod -> pod.deadline().filter(situation.now()::isBefore).isPresent())
+                .filter(pod -> isInGracePeriod(pod, situation))
                 .filter(pod -> pod.finished()
                         ? pod.exit().flatMap(PodView.Exit::exitCode).equals(Optional.of(0))
                         : pod.ready())
                 .isPresent();
+    }
+
+    private static boolean isInGracePeriod(PodView pod, Situation situation) {
+        return pod.deadline().filter(situation.now()::isBefore).isPresent();
     }
 
     /** A server that has just ended refuses or resets connections. Of one that is not asked, only its peers can tell. */

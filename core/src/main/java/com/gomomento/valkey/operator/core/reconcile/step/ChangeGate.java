@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
-import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
@@ -82,7 +81,7 @@ public final class ChangeGate {
                         .filter(Backup::isGood)
                         .map(Backup::name)
                         .toList(),
-                cluster.published().flatMap(status -> status.backup()).flatMap(BackupSummary::lastLoss),
+                ClusterStatus.backupIn(cluster.published()).lastLoss(),
                 cluster.published().flatMap(ClusterStatus::readOnlyRequest).map(RestoreRequest::attempt),
                 cluster.published()
                         .flatMap(ClusterStatus::unfinishedFill)

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
 
+import com.gomomento.valkey.operator.core.model.Backoff;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.MoveHarm;
 import com.gomomento.valkey.operator.core.port.ActionResult;
@@ -19,7 +20,7 @@ public final class Refusals {
      */
     private static final Duration RETRY_UNKNOWN = Duration.ofSeconds(2);
 
-    private static final int MAX_DOUBLINGS = 4;
+    private static final Duration LONGEST_RETRY_UNKNOWN = Duration.ofSeconds(32);
 
     /**
      * A refusal is kept for this long after its retry was due. So a server that a command has blocked does not get the same again
@@ -59,7 +60,7 @@ public final class Refusals {
                                     reason,
                                     false,
                                     times,
-                                    now.plus(RETRY_UNKNOWN.multipliedBy(1L << Math.min(times - 1, MAX_DOUBLINGS))),
+                                    now.plus(Backoff.after(times, RETRY_UNKNOWN, LONGEST_RETRY_UNKNOWN)),
                                     harm));
             }
         });

@@ -70,6 +70,10 @@ public final class Ownership extends Invariant {
             return;
         }
         if (late.contains(before.uid())
+                && verb == WriteListener.Verb.UPDATE
+                && before.owner().isEmpty()
+                && password(before).equals(password(after))
+                && keepsPasswordsOfUsers(before, after)
                 && truth().clusters().stream().noneMatch(cluster -> isGeneratedPassword(before, cluster))) {
             // With the deleted cluster as its owner, Kubernetes removes it.
             return;

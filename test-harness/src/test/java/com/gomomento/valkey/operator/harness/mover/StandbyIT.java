@@ -141,6 +141,8 @@ class StandbyIT {
             }
             journal.await(() -> add(1));
             journal.await(() -> add(1));
+            Instant beforeLastWrite = Instant.now();
+            add(1);
             Instant takenAt = time(
                     Mover.assertEnded(
                             Mover.run(store, source.backupTask(Mover.volume(store), "nightly", "1")), "Completed"),
@@ -152,7 +154,8 @@ class StandbyIT {
                 return !Files.exists(folder.resolve("000000000/000000000003.zst"));
             });
             Instant kept = time(journal.await(() -> add(1)), "from");
-            assertThat(kept).isAfter(takenAt);
+            // The backup also has the data of the times between its last write and its start.
+            assertThat(kept).isAfter(beforeLastWrite);
             assertThat(folder.resolve("snapshots")).isEmptyDirectory();
 
             JournalGround.Moment last = journal.moment("the expiry", source.primaries(), () -> add(0));

@@ -123,6 +123,24 @@ class FindingsAtAStartTest {
         assertThat(Finding.of(world.volume(primary))).isEqualTo(Optional.ofNullable(finding));
     }
 
+    /** A server that has ended in order may seem silent afterwards, because its address is gone or its kubelet is late. */
+    @ParameterizedTest
+    @CsvSource({"false, INCONCLUSIVE", "true,"})
+    void aDeletedPrimaryIsSuspectOnlyIfItWasSilentBefore(boolean silentBefore, Finding finding) {
+        primary.answers = !silentBefore;
+        world.step();
+        primary.terminating = true;
+        world.step();
+        primary.deadline = scene.now;
+        primary.answers = false;
+        world.step();
+        world.kill(List.of(primary, replica));
+        readAsElected();
+
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(replica));
+        assertThat(Finding.of(world.volume(primary))).isEqualTo(Optional.ofNullable(finding));
+    }
+
     private void readAsElected() {
         world.read(replica, Reading.State.COMPLETE);
         world.reread(replica, files -> files.stoodAt(Role.PRIMARY, scene.nextEpoch(), primary.slots));

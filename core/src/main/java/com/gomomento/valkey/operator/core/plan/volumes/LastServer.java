@@ -41,7 +41,7 @@ final class LastServer {
     /** On a volume: has any value from when its server may have taken writes out of sight, until it is in sync with its shard again. */
     private static final String UNSEEN = Markers.PREFIX + "out-of-sight";
 
-    /** A value of {@link #UNSEEN}: the only servers out of sight were those that had ended, or whose pods were being deleted. */
+    /** A value of {@link #UNSEEN}: its server was leaving as planned by then, or all absent servers had ended or were being deleted. */
     private static final String ENDING = "ending";
 
     /** On a volume: has any value while its server is closed to clients for a restore, an import or a refill. */
@@ -110,8 +110,12 @@ final class LastServer {
 
     /** Returns the value of {@link #UNSEEN}. Pods that are deleted together go one by one, and the last primary then has no quorum. */
     private static String doubt(Volume volume, Situation situation) {
+        // A server that has ended may seem silent, because its address is gone or its kubelet is late.
+        boolean leaving = VolumeNotes.has(volume, LEAVES) || isBeingDeleted(volume, situation);
         boolean cutOff = mayHaveBeenCutOff(volume)
-                || situation.members().values().stream().anyMatch(member -> isUnaccountedFor(member, situation));
+                || (!leaving
+                        && situation.members().values().stream()
+                                .anyMatch(member -> isUnaccountedFor(member, situation)));
         return cutOff ? "true" : ENDING;
     }
 

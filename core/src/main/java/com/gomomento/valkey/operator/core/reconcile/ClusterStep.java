@@ -213,7 +213,9 @@ final class ClusterStep {
         }
         urgent.watch(seen, leads);
         replicas.check(seen, leads);
-        releases.note(cluster.declaration(), replicas.release(seen));
+        if (!ReplicaWatch.missesAllPrimaries(seen)) {
+            releases.note(cluster.declaration(), replicas.release(seen));
+        }
         Optional<ClusterEvent> warning = nodes.checkKubelets(seen, journal);
         if (leads) {
             warning.ifPresent(event -> kubernetes.announce(cluster.declaration(), event));

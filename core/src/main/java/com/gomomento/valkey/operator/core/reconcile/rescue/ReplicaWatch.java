@@ -235,6 +235,13 @@ public record ReplicaWatch(
         };
     }
 
+    /** True if servers are silent, and no primary has answered. A step that SIGTERM interrupts sees that, and the last {@link #release} still holds. */
+    public static boolean missesAllPrimaries(Observation seen) {
+        return seen.reports().values().stream().anyMatch(NodeReport.Unreachable.class::isInstance)
+                && Observations.answering(seen.reports()).values().stream()
+                        .allMatch(server -> server.self().slots().isEmpty());
+    }
+
     /** Returns what lifts all requirements when this operator stops looking after the cluster; empty if there can be none. */
     public Optional<Runnable> release(Observation seen) {
         SortedMap<NodeName, NodeId> ids = new TreeMap<>();

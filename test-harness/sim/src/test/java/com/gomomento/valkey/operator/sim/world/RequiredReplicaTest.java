@@ -199,6 +199,21 @@ class RequiredReplicaTest {
         assertThat(refusingMillis).isZero();
     }
 
+    /** SIGTERM interrupts a step, which then gets no answer from any server. */
+    @Test
+    void norDoesItIfItsLastStepHasSeenNoServer() {
+        strike("LEASE", "replicas=1 standalone", stage -> {
+            OperatorHost lead = stage.world().lead();
+            lead.commandWeather().isolate(true);
+            stage.later(15_000, () -> {
+                lead.commandWeather().isolate(false);
+                lead.replace(WATCHED - 15_000);
+                stage.later(1_000, stage::killReplica);
+            });
+        });
+        assertThat(refusingMillis).isZero();
+    }
+
     @Test
     void aPauseLeavesNoRequirementBehind() {
         run(

@@ -76,6 +76,9 @@ public record ClusterStatus(
     public static final String DATA_LOST = "DataLost";
     public static final String OUT_OF_MEMORY = "OutOfMemory";
 
+    /** Type of the condition that says what needs a person although the cluster matches its spec. */
+    public static final String NEEDS_ATTENTION = "NeedsAttention";
+
     /** Type of the condition that is true exactly while every slot is served. */
     public static final String AVAILABLE = "Available";
 

@@ -217,6 +217,21 @@ class StableAddressesTest {
     }
 
     @Test
+    void anOperatorLeavesTheRefusalThatAnotherHasPublished() {
+        mostServices = 2;
+        settle();
+        ClusterStatus own = step().status();
+        ClusterStatus.Condition advice =
+                own.condition(ClusterStatus.NEEDS_ATTENTION).orElseThrow();
+        ClusterStatus.Condition other = new ClusterStatus.Condition(
+                advice.type(), true, advice.reason(), advice.message().replace(QUOTA, "denied (by a webhook)"));
+        scene.told = Optional.of(own.with().conditions(List.of(other)).build());
+
+        assertThat(other).isNotEqualTo(advice);
+        assertThat(step().status().conditions()).contains(other);
+    }
+
+    @Test
     void aClusterThatGrowsPastItsQuotaKeepsTheAddressesThatClientsKnow() {
         settle();
         List<String> before = holders();

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.clients;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.plan.ClientAction;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Memory;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +48,11 @@ public final class StableAddressRule implements Rule.Repair {
     /** A cluster may have 750 Services, and a step must stay short enough to notice a failure. */
     private static final int MOST_WRITES = 48;
 
+    private static final String POD_ADDRESSES =
+            "clients are told the addresses of pods, because Kubernetes refuses a Service for a stable address: ";
     private static final String REMEDY = "; make room for the Services, or set spec.addresses to Pod";
+    private static final Pattern ADVICE =
+            Pattern.compile(Pattern.quote(POD_ADDRESSES) + "(.*?)" + Pattern.quote(REMEDY), Pattern.DOTALL);
 
     @Override
     public void apply(Situation situation, Draft draft) {
@@ -64,9 +70,7 @@ public final class StableAddressRule implements Rule.Repair {
         Optional<String> givenUp = givenUp(holders, situation).keySet().stream().findFirst();
         if (givenUp.isPresent()) {
             // The Services that it has got would use up the quota that the namespace's applications need.
-            draft.advise(
-                    "clients are told the addresses of pods, because Kubernetes refuses a Service for a stable address: "
-                            + givenUp.get() + REMEDY);
+            draft.advise(POD_ADDRESSES + publishedRefusal(situation).orElse(givenUp.get()) + REMEDY);
             own(situation).limit(MOST_WRITES).forEach(seen -> draft.actQuietly(deletion(seen)));
         } else if (holders.hasBegun() || hasItsOwnService(situation)) {
             holders.refusal()
@@ -75,6 +79,16 @@ public final class StableAddressRule implements Rule.Repair {
                                     + refusal.reason() + REMEDY));
             write(holders, situation, draft);
         }
+    }
+
+    /** Two operators may remember different refusals. If each insisted on its own, they would overwrite the status until the next try. */
+    private static Optional<String> publishedRefusal(Situation situation) {
+        return situation
+                .cluster()
+                .published()
+                .flatMap(status -> status.condition(ClusterStatus.NEEDS_ATTENTION))
+                .flatMap(advice -> ADVICE.matcher(advice.message()).results().findFirst())
+                .map(found -> found.group(1));
     }
 
     /** Returns the next entry of {@link #GIVEN_UP}. */

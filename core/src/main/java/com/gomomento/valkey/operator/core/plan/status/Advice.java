@@ -21,8 +21,6 @@ import java.util.Optional;
 /** Finds what needs a person although the cluster matches its spec. */
 public final class Advice {
 
-    static final String CONDITION = "NeedsAttention";
-
     private Advice() {}
 
     /** Returns a condition that says all of it; empty if there is nothing to say. */
@@ -74,8 +72,8 @@ public final class Advice {
         sentences.addAll(situation.metadata().faults());
         return sentences.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new ClusterStatus.Condition(CONDITION, true, "Configuration", String.join("; ", sentences)));
+                : Optional.of(new ClusterStatus.Condition(
+                        ClusterStatus.NEEDS_ATTENTION, true, "Configuration", String.join("; ", sentences)));
     }
 
     /** True if all pods have a memory limit, for example from a LimitRange. */

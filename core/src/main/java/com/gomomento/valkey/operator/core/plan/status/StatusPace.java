@@ -43,7 +43,7 @@ public record StatusPace(ClusterStatus status, Instant at) {
         return status.with()
                 .message("")
                 .conditions(status.withMessage("").conditions().stream()
-                        .map(condition -> condition.type().equals(Advice.CONDITION)
+                        .map(condition -> condition.type().equals(ClusterStatus.NEEDS_ATTENTION)
                                 ? new ClusterStatus.Condition(
                                         condition.type(), condition.holds(), condition.reason(), "")
                                 : condition)

@@ -111,9 +111,8 @@ final class LastServer {
     /** Returns the value of {@link #UNSEEN}. Pods that are deleted together go one by one, and the last primary then has no quorum. */
     private static String doubt(Volume volume, Situation situation) {
         // A server that has ended may seem silent, because its address is gone or its kubelet is late.
-        boolean leaving = VolumeNotes.has(volume, LEAVES) || isBeingDeleted(volume, situation);
         boolean cutOff = mayHaveBeenCutOff(volume)
-                || (!leaving
+                || (!isEndPlanned(volume, situation)
                         && situation.members().values().stream()
                                 .anyMatch(member -> isUnaccountedFor(member, situation)));
         return cutOff ? "true" : ENDING;
@@ -260,7 +259,11 @@ final class LastServer {
     }
 
     static boolean hasEndedAsPlanned(Volume volume, Situation situation) {
-        return (VolumeNotes.has(volume, LEAVES) || isBeingDeleted(volume, situation)) && !wasOutOfSight(volume);
+        return isEndPlanned(volume, situation) && !wasOutOfSight(volume);
+    }
+
+    private static boolean isEndPlanned(Volume volume, Situation situation) {
+        return VolumeNotes.has(volume, LEAVES) || isBeingDeleted(volume, situation);
     }
 
     static boolean wasOutOfSight(Volume volume) {

@@ -116,7 +116,7 @@ final class Fleet implements AutoCloseable {
         return runners.size();
     }
 
-    /** Stops all loops at once. A step can be interrupted anywhere. */
+    /** Stops all loops at once. A step can be interrupted anywhere, and the ports send nothing more for it. */
     @Override
     public synchronized void close() {
         closed = true;

@@ -34,6 +34,10 @@ public sealed interface NodeReport {
         public static final Unreachable OPERATOR_LATE =
                 new Unreachable(Reason.TIMEOUT, "the operator was too slow to read the answer");
 
+        /** The thread that asked was interrupted, because the operator is ending. That says nothing about the server. */
+        public static final Unreachable INTERRUPTED =
+                new Unreachable(Reason.OTHER, "the operator was interrupted before the answer");
+
         /** The server runs a script, and has just refused to end it. That is so once a script has written. */
         public static final Unreachable UNKILLABLE =
                 new Unreachable(Reason.COMPLAINS, "BUSY with a script that can't be killed");

@@ -201,7 +201,7 @@ final class ClusterStep {
         return answers.get();
     }
 
-    /** Returns the outcome of the step if it ends here, because the operator was too slow for these answers. */
+    /** Returns the outcome of the step if it ends here, because the operator was too slow for these answers or was interrupted. */
     Optional<Outcome> putOff(Observation seen) {
         return LateObservations.putOff(context, cluster, seen, urgent.noted());
     }

@@ -16,8 +16,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Puts off the plan after an observation for which the operator itself was too slow. A plan would report healthy servers as silent, and would use
- * processor time that is already scarce (docs/adr/0048-a-late-operator.md).
+ * Puts off the plan after an observation for which the operator itself was too slow, or in which it was interrupted. A plan would report healthy
+ * servers as silent, and would use processor time that is already scarce (docs/adr/0048-a-late-operator.md).
  */
 final class LateObservations {
 
@@ -34,6 +34,9 @@ final class LateObservations {
 
     /** Returns the outcome of a step that ends here; empty if it goes on. */
     static Optional<Outcome> putOff(Context context, Present cluster, Observation seen, Ledger ledger) {
+        if (seen.reports().containsValue(NodeReport.Unreachable.INTERRUPTED)) {
+            return Optional.of(new Outcome(ledger, Duration.ofMillis(FIRST_PAUSE_MILLIS), false));
+        }
         Instant now = context.now();
         Instant end = ledger.pending().getOrDefault(KEY, now.plus(PATIENCE));
         if (!tellsNothing(cluster, seen.reports().values()) || !now.isBefore(end)) {

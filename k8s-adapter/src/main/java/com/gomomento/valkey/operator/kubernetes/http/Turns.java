@@ -15,8 +15,11 @@ final class Turns {
         this.free = count;
     }
 
-    /** Waits for a turn. Returns false if none came within {@code nanos}. */
+    /** Waits for a turn. Returns false if none came within {@code nanos}. An interrupted caller gets none, not even a free one. */
     boolean acquire(boolean isUrgent, long nanos) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
         Deque<CountDownLatch> queue = isUrgent ? urgent : others;
         CountDownLatch granted = new CountDownLatch(1);
         synchronized (this) {

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
@@ -83,13 +84,32 @@ class ConcurrentCallsTest {
         Turns turns = new Turns(1);
         assertThat(turns.acquire(false, 0)).isTrue();
         assertThat(turns.acquire(true, 1)).isFalse();
-        Thread.currentThread().interrupt();
-        assertThatThrownBy(() -> turns.acquire(false, Long.MAX_VALUE)).isInstanceOf(InterruptedException.class);
+        FutureTask<Boolean> waiting = new FutureTask<>(() -> turns.acquire(false, Long.MAX_VALUE));
+        Thread caller = Thread.startVirtualThread(waiting);
+        while (caller.getState() != Thread.State.TIMED_WAITING) {
+            Thread.sleep(1);
+        }
+        caller.interrupt();
+        assertThatThrownBy(waiting::get).hasCauseInstanceOf(InterruptedException.class);
 
         turns.release();
 
         assertThat(turns.acquire(false, 0)).isTrue();
         assertThat(turns.acquire(false, 0)).isFalse();
+    }
+
+    /** A step that SIGTERM has interrupted has missed answers, so what it would write is wrong. */
+    @Test
+    void anInterruptedCallerGetsNoTurnEvenIfOneIsFree() throws Exception {
+        Turns turns = new Turns(1);
+        Thread.currentThread().interrupt();
+        try {
+            assertThatThrownBy(() -> turns.acquire(false, 0)).isInstanceOf(InterruptedException.class);
+        } finally {
+            Thread.interrupted();
+        }
+
+        assertThat(turns.acquire(false, 0)).isTrue();
     }
 
     @Test

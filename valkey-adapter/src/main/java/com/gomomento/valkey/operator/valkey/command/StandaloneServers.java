@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.valkey.command;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.StandaloneReport;
 import com.gomomento.valkey.operator.core.port.StandalonePort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
@@ -23,8 +22,7 @@ public record StandaloneServers(Connections connections, FanOut fanOut, Limits l
                 targets,
                 limits.longestObservation(),
                 this::observe,
-                (_, failure) -> new StandaloneReport.Silence(
-                        NoAnswer.outOfTime(Unreachable.Reason.OTHER, failure).report()));
+                (_, failure) -> new StandaloneReport.Silence(NoAnswer.withoutResult(failure)));
         SortedMap<NodeName, StandaloneReport> byName = new TreeMap<>();
         for (int i = 0; i < targets.size(); i++) {
             byName.put(targets.get(i).name(), reports.get(i));

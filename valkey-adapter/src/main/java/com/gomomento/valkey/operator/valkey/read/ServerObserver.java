@@ -65,8 +65,7 @@ public final class ServerObserver {
                 targets,
                 limits.longestObservation(),
                 target -> observe(target, targets.size(), budget),
-                (_, failure) ->
-                        NoAnswer.outOfTime(Unreachable.Reason.OTHER, failure).report());
+                (_, failure) -> NoAnswer.withoutResult(failure));
     }
 
     /** Forgets the pauses of servers that have not been observed for a while. */

@@ -35,7 +35,7 @@ public final class FanOut implements AutoCloseable {
             List<S> subjects, Duration limit, Function<S, R> task, BiFunction<S, String, R> otherwise) {
         List<Future<R>> futures = new ArrayList<>();
         try {
-            subjects.forEach(subject -> futures.add(threads.submit(() -> task.apply(subject))));
+            subjects.forEach(subject -> futures.add(threads().submit(() -> task.apply(subject))));
         } catch (RejectedExecutionException e) {
             futures.forEach(future -> future.cancel(true));
             return subjects.stream()
@@ -64,7 +64,7 @@ public final class FanOut implements AutoCloseable {
         SortedMap<NodeName, R> answers = new TreeMap<>();
         try {
             servers.forEach(server ->
-                    futures.put(server.name(), CompletableFuture.supplyAsync(() -> question.apply(server), threads)));
+                    futures.put(server.name(), CompletableFuture.supplyAsync(() -> question.apply(server), threads())));
         } catch (RejectedExecutionException e) {
             return answers;
         }
@@ -73,6 +73,14 @@ public final class FanOut implements AutoCloseable {
                     result(name, future, (_, _) -> Optional.empty()).ifPresent(answer -> answers.put(name, answer)));
         }
         return answers;
+    }
+
+    /** An interrupted caller has missed answers, so its commands may rest on a silence that never was. */
+    private ExecutorService threads() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new RejectedExecutionException();
+        }
+        return threads;
     }
 
     private static <R> Deadline cancelAfter(Duration limit, Collection<Future<R>> futures) {

@@ -44,6 +44,13 @@ public final class NoAnswer extends Exception {
         return Deadline.isProcessLate() ? new NoAnswer(Unreachable.OPERATOR_LATE) : new NoAnswer(reason, detail);
     }
 
+    /** Returns the report on a server for which {@link FanOut} has no result. Call it on the thread that has waited. */
+    public static Unreachable withoutResult(String failure) {
+        return Thread.currentThread().isInterrupted()
+                ? Unreachable.INTERRUPTED
+                : outOfTime(Unreachable.Reason.OTHER, failure).report();
+    }
+
     /** Returns the name of the command whose reply was too large, if that is the reason. */
     public Optional<String> oversized() {
         return getCause() instanceof ReplyBudget.Exceeded exceeded ? Optional.of(exceeded.command()) : Optional.empty();

@@ -46,6 +46,17 @@ class FanOutTest {
     }
 
     @Test
+    void startsNothingForAnInterruptedCaller() {
+        try (FanOut fanOut = new FanOut()) {
+            Thread.currentThread().interrupt();
+            List<String> results = fanOut.all(List.of(1), Duration.ofSeconds(5), _ -> "done", (_, failure) -> failure);
+
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(results).containsExactly("the operator has closed its connections");
+        }
+    }
+
+    @Test
     void answersAfterItWasClosed() {
         FanOut fanOut = new FanOut();
         fanOut.close();

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,21 @@ class LateProcessTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void norIsAnAnswerThatAnInterruptedThreadDidNotWaitFor(ClusterMode mode) throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+                GlideValkeyPort port = new GlideValkeyPort(SETTINGS, InstantSource.system())) {
+            FutureTask<NodeReport> report = new FutureTask<>(() -> ask(port, server, mode));
+            Thread step = Thread.startVirtualThread(report);
+            try (Socket _ = server.accept()) {
+                step.interrupt();
+
+                assertThat(report.get()).isEqualTo(Unreachable.INTERRUPTED);
+            }
+        }
+    }
+
     @Test
     void aServerThatHangsIsNotExcused() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
@@ -72,17 +88,19 @@ class LateProcessTest {
     }
 
     private static Future<NodeReport> observe(GlideValkeyPort port, ServerSocket server, ClusterMode mode) {
+        return CompletableFuture.supplyAsync(() -> ask(port, server, mode), Thread::startVirtualThread);
+    }
+
+    private static NodeReport ask(GlideValkeyPort port, ServerSocket server, ClusterMode mode) {
         List<Target> targets =
                 List.of(new Target(NAME, "127.0.0.1", server.getLocalPort(), SecretText.of("s3cret")).in(mode));
-        return CompletableFuture.supplyAsync(
-                () -> mode == ClusterMode.STANDALONE
-                        ? why(port.standalone()
-                                .orElseThrow()
-                                .observe(targets)
-                                .firstEntry()
-                                .getValue())
-                        : port.observe(targets).firstEntry().getValue(),
-                Thread::startVirtualThread);
+        return mode == ClusterMode.STANDALONE
+                ? why(port.standalone()
+                        .orElseThrow()
+                        .observe(targets)
+                        .firstEntry()
+                        .getValue())
+                : port.observe(targets).firstEntry().getValue();
     }
 
     private static NodeReport why(StandaloneReport report) {

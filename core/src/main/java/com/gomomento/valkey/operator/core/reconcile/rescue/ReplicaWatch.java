@@ -235,7 +235,7 @@ public record ReplicaWatch(
         };
     }
 
-    /** True if servers are silent, and no primary has answered. A step that SIGTERM interrupts sees that, and the last {@link #release} still holds. */
+    /** True if servers are silent, and no primary has answered. The operator may be the one that is cut off, so the last {@link #release} still holds. */
     public static boolean missesAllPrimaries(Observation seen) {
         return seen.reports().values().stream().anyMatch(NodeReport.Unreachable.class::isInstance)
                 && Observations.answering(seen.reports()).values().stream()

@@ -12,6 +12,7 @@ final class CommandWeather {
     private static final long MOST_MILLIS = 3;
 
     private final TreeSet<String> outOfReach = new TreeSet<>();
+    private final TreeSet<String> interrupted = new TreeSet<>();
     private int lossPerMille;
     private int latePerMille;
     private Optional<Partition> partition = Optional.empty();
@@ -22,6 +23,7 @@ final class CommandWeather {
         lossPerMille = 0;
         latePerMille = 0;
         outOfReach.clear();
+        interrupted.clear();
         isolated = false;
         unite();
     }
@@ -38,6 +40,15 @@ final class CommandWeather {
 
     boolean readsTooLate(Dice dice) {
         return latePerMille > 0 && dice.chance(latePerMille);
+    }
+
+    /** Lets SIGTERM interrupt the operator whenever it waits for the answer from this address. */
+    void interruptAt(String ip) {
+        interrupted.add(ip);
+    }
+
+    boolean interrupts(String ip) {
+        return interrupted.contains(ip);
     }
 
     /** Drops all packets to servers, or ends that. */

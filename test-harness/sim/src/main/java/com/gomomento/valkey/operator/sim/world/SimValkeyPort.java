@@ -175,6 +175,9 @@ final class SimValkeyPort implements ValkeyPort {
     }
 
     private NodeReport look(Target with, String ip, Set<String> directives) {
+        if (weather.interrupts(ip)) {
+            return Unreachable.INTERRUPTED;
+        }
         if (weather.readsTooLate(dice)) {
             return Unreachable.OPERATOR_LATE;
         }

@@ -199,7 +199,20 @@ class RequiredReplicaTest {
         assertThat(refusingMillis).isZero();
     }
 
-    /** SIGTERM interrupts a step, which then gets no answer from any server. */
+    @Test
+    void norDoesItIfSigtermHasInterruptedItsLastStepAfterTheFirstAnswers() {
+        strike("LEASE", "shards=2 replicas=1", stage -> {
+            OperatorHost lead = stage.world().lead();
+            lead.commandWeather().interruptAt(stage.primary().ip());
+            stage.later(15_000, () -> {
+                lead.commandWeather().clear();
+                lead.replace(WATCHED - 15_000);
+                stage.later(1_000, stage::killReplica);
+            });
+        });
+        assertThat(refusingMillis).isZero();
+    }
+
     @Test
     void norDoesItIfItsLastStepHasSeenNoServer() {
         strike("LEASE", "replicas=1 standalone", stage -> {

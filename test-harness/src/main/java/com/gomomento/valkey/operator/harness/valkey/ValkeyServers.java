@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Servers of one test. Each has a loopback address of its own, so that all use the same port, and announces it, since peers
- * would otherwise take one another for 127.0.0.1. The network 127.x.y.0 is drawn by lot, so that tests that run beside each
- * other do not meet. Closing ends the processes and removes their folders; so does the end of the JVM.
+ * would otherwise take one another for 127.0.0.1. Closing ends the processes and removes their folders; so does the end of the
+ * JVM.
  */
 public final class ValkeyServers implements AutoCloseable {
 
@@ -35,7 +35,7 @@ public final class ValkeyServers implements AutoCloseable {
     private static final int NODE_TIMEOUT_MILLIS = 2000;
 
     private final Path folder;
-    private final String network;
+    private final LoopbackNetwork network;
     private final Credentials credentials = new Credentials(secret("operator"), secret("replication"));
     private final List<AclUser> users = new ArrayList<>();
     private final List<String> directives = new ArrayList<>();
@@ -48,11 +48,10 @@ public final class ValkeyServers implements AutoCloseable {
     public ValkeyServers() {
         try {
             folder = Files.createTempDirectory("valkey-servers-");
+            network = LoopbackNetwork.reserve(ThreadLocalRandom.current());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        ThreadLocalRandom lot = ThreadLocalRandom.current();
-        network = "127." + lot.nextInt(16, 250) + "." + lot.nextInt(0, 256) + ".";
         users.add(new AclUser(TESTER, List.of(SecretText.of(TESTER_PASSWORD).sha256Hex()), List.of("+@all ~* &*")));
         Runtime.getRuntime().addShutdownHook(atExit);
     }
@@ -106,7 +105,7 @@ public final class ValkeyServers implements AutoCloseable {
     /** Starts one server. */
     public ValkeyServer start(Release release) {
         int number = started.size() + 1;
-        ValkeyServer server = launch(release, "server-" + number, network + number);
+        ValkeyServer server = launch(release, "server-" + number, network.address(number));
         started.add(server);
         return server;
     }
@@ -120,7 +119,7 @@ public final class ValkeyServers implements AutoCloseable {
 
     /** An address of this test's network at which nothing listens. */
     public String freeAddress(int number) {
-        return network + (254 - number);
+        return network.address(254 - number);
     }
 
     private ValkeyServer launch(Release release, String name, String ip) {
@@ -167,6 +166,7 @@ public final class ValkeyServers implements AutoCloseable {
     @Override
     public void close() {
         endAll();
+        network.close();
         Runtime.getRuntime().removeShutdownHook(atExit);
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
